@@ -126,7 +126,7 @@ def main(arguments: argparse.Namespace) -> int:
         is_shrunk = len(failures[lived.violation.kind]) <= arguments.shrink
         lived = shrink(lived, live) if is_shrunk else lived
         print(f"Seed {seed} breaks {lived.violation}\n    {lived.plot}")
-        for text in lived.log if arguments.log else lived.log[-1:] * (is_shrunk or len(failures[lived.violation.kind]) == 1):
+        for text in lived.log if arguments.log else lived.log[-1:]:
             print(*(f"    | {line}" for line in text.splitlines() if line), sep="\n")
         print(f"    To repeat it: PYTHONPATH=tests python -m month {seed} --episodes {arguments.episodes} --log", flush=True)
     for kind, failed in sorted(failures.items()):

@@ -35,8 +35,9 @@ class Case:
         return replace(self.attempt, commit=self.attempt.commit.changed(self.name, **values))
 
     def with_label(self, label: str, value: str) -> Attempt:
-        entry = self.attempt.commit.entries.get(self.name)
-        return self.changed(labels={**entry.labels, label: value}) if entry else self.attempt
+        labels = self.attempt.commit.entries.get(self.name, Entry("")).labels
+        values = dict.fromkeys(filter(None, f"{labels.get(label, '')},{value}".split(",")))
+        return self.changed(labels={**labels, label: ",".join(values)})
 
     def with_option(self, option: str, value: object) -> Attempt:
         entry = self.attempt.commit.entries.get(self.name)
@@ -70,6 +71,7 @@ ADVICE = (
     Advice(r"[Rr]un one (?:replica|task)", lambda case: case.changed(replicas=1)),
     Advice(r"update_config\.order: stop-first", lambda case: case.changed(starts_first=False)),
     Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
+    Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: replace(case.attempt, removed=(*case.attempt.removed, name))),
     Advice(r"set `pinned(?:: true)?`", lambda case: case.with_option("pinned", True), accepts=True),

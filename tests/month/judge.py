@@ -389,6 +389,8 @@ class Judge:
                 past.image, past.builds[found.image] = found.image, found.builds
             if found.processes:
                 past.homes = {process.node for process in found.processes if process.rows}
+            else:
+                past.homes = found.nodes or past.homes
             has_home = past.applied and WITHOUT_HOME.isdisjoint(past.applied.labels)
             if has_home and found.processes and all(process.markers == found.processes[0].markers for process in found.processes):
                 past.markers |= found.processes[0].markers

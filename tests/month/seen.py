@@ -4,6 +4,7 @@
 """What a month sees of its world, which is the simulation or the lab, and what it can do to it."""
 
 import json
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -68,6 +69,11 @@ class Found:
     @property
     def works(self) -> bool:
         return self.answers and [process.image for process in self.processes] == [self.reference] * self.replicas
+
+    @property
+    def nodes(self) -> set[str]:
+        """Those that its constraints name."""
+        return set(re.findall(r"node\.hostname == (\w+)", self.spec))
 
     @property
     def builds(self) -> set[str]:

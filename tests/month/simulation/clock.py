@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 BEGIN = datetime(2027, 1, 4, tzinfo=UTC).timestamp()
-SHORTEST_SLEEP = 3.0
+SHORTEST_SLEEP, LONGEST_SLEEP = 9.0, 20.0
 """Each look of a wait costs CPU time, so the hosts are slow. They get slower as a run goes on."""
 
 
@@ -25,7 +25,7 @@ class Clock:
         self.now = max(self.now, until)
 
     def sleep(self, seconds: float) -> None:
-        self.advance(max(seconds, SHORTEST_SLEEP, min(15.0, (self.now - self.run_began) / 4)))
+        self.advance(max(seconds, SHORTEST_SLEEP, min(LONGEST_SLEEP, (self.now - self.run_began) / 4)))
 
     def stamp(self) -> str:
         """Return the time as the Engine writes it. Each is later than the one before."""

@@ -65,8 +65,8 @@ class Orchestrator:
         self._swarm.updating.pop(service["ID"], None)
         service["UpdatedAt"] = CLOCK.stamp()
         self._updates[service["ID"]] = Update("UpdateStatus" in service, set())
-        self._roll(service)
         self._scale(service)
+        self._roll(service)
 
     def look(self) -> bool:
         """Take each task one step further. Returns whether anything is under way."""
@@ -105,6 +105,7 @@ class Orchestrator:
         slots.sort(key=lambda slot: not any(task["Slot"] == slot and task["Status"]["State"] == "running" for task in wanted))
         for task in wanted:
             if task["Slot"] in slots[replicas:]:
+                _set_state(task, "shutdown")
                 self._swarm.tasks.remove(task)
         for slot in [slot for slot in range(1, replicas + 1) if slot not in slots][: max(0, replicas - len(slots))]:
             self._create(service, slot)

@@ -29,7 +29,7 @@ PAUSE = 20.0
 
 
 class Simulation:
-    wait_timeout = 120
+    wait_timeout = 180
 
     def __init__(self, machines: Machines, playbooks: Playbooks) -> None:
         CLOCK.now = BEGIN
