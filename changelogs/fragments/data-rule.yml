@@ -8,6 +8,7 @@ breaking_changes:
   - A service with local data gets its pin unless a constraint names its node, also if only one node has a label or a role. Moving this label no
     longer moves the service. Use ``move_volume``, or set ``pinned`` to false.
   - A deploy fails for a default pin on several replicas. Set ``pinned`` to true, or declare the data shared.
+    It also fails while several database servers run on one volume.
   - The first deploy and ``validate`` refuse ``start-first`` with a writable volume, which only the first release did. Use ``stop-first``, or the label
     ``meshwork.swarm.concurrent``.
   - A new password or a new major version of PostgreSQL is refused for a standalone container, as for a service. The same labels accept it.

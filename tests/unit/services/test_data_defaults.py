@@ -224,3 +224,12 @@ def test_a_first_pin_waits_if_it_can_start_a_second_writer(swarm):
     stored["PreviousSpec"] = stored["Spec"]
     assert swarm.deploy(entry) == "silent" and not constraints(swarm)
     assert swarm.deploy(entry | {"update_config": {"order": "stop-first"}}) == "silent" and constraints(swarm)
+
+
+@pytest.mark.parametrize("binding", [{}, {"pinned": True}, on("node2")], ids=["automatic", "pinned", "constraint"])
+def test_several_servers_on_one_volume_are_a_fault_with_each_pin(swarm, binding):
+    assert swarm.deploy(FREE_DB | binding) == "silent"
+    scale_with_cli(swarm, 3)
+    result = swarm.run_module("services", swarm.engine, {"services": [FREE_DB | binding]})
+    assert result["failed"] and "Set `replicas: 1`" in result["msg"] and "pinned: true" not in result["msg"]
+    assert swarm.deploy(FREE_DB | binding | {"replicas": 1}) == "silent"

@@ -26,7 +26,7 @@ from .homes import labeled_nodes
 from .layouts import name_and_tag
 from .lost_data import anonymous_volumes, hidden_data, misplaced_volume, other_nodes, spread_data
 from .risks import DataReport, Risk, report
-from .writers import second_writers
+from .writers import crowded_database, second_writers
 
 _ENV = ("TaskTemplate", "ContainerSpec", "Env")
 
@@ -118,6 +118,8 @@ def judge_steps(
         )
         if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):
             flaws += [(entry.name, risk) for risk in misplaced_volume(change)]
+        if "mounts" in entry.values and not urgent and not is_job({"Spec": after}):
+            flaws += [(entry.name, risk) for risk in crowded_database(change)]
         old = predecessor(after, removed, new_specs) if entry.name in first_starts else None
         if old and not is_job({"Spec": after}) and is_renamed(old, after, removed, new_specs):
             risks += [(entry.name, risk) for risk in _risks_of_new_name(change, current[old["Name"]], facts)]

@@ -77,8 +77,8 @@ class DefaultPins(Homes):
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
             if service.replicas_before <= 1:
                 self.problems.append(Problem(service.item.where, reason, fix))
-            elif "image" in service.item.values and not self.rolls_back:
-                # another client has scaled it. That stops no `scale` and no rollback
+            elif "image" in service.item.values and not self.rolls_back and not database_mounts(service.spec):
+                # another client has scaled it. That stops no `scale` and no rollback. A database has its own fault, which no pin mends
                 self.faults.append(Problem(service.item.where, f"all its {service.replicas} replicas run on one node: {reason}", fix))
         return has_data_there
 

@@ -95,6 +95,15 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
         )
 
 
+def crowded_database(change: Change) -> Iterator[Risk]:
+    """Yield the risk of several servers that already run on the same files, as after `docker service scale`."""
+    is_crowded = 1 < change.tasks_after <= change.tasks_before and len(change.suitable) == 1 and not one_task_per_node(change.after)
+    for data in change.databases(change.new) if is_crowded else ():
+        if not data.is_for_each_slot and not declares(change.after, CONCURRENT_LABEL, data):
+            reason = f"its {change.tasks_after} database servers write to {DATA} at once. That can destroy the data"
+            yield Risk(reason, f"Set `replicas: 1`, and check the database. {_ALLOW_WRITERS}", [data])
+
+
 def _is_balanced(spec: Document) -> bool:
     """Return whether clients reach a global service through its virtual IP, and not on a node of their choice."""
     has_clients = mesh_ports(spec.get("EndpointSpec")) or dig(spec, ("TaskTemplate", "Networks"))
