@@ -10,7 +10,9 @@ def serve(options, run):
     if "read" in options:
         return run("cluster_info", options["read"])
     if "modules" in options:
-        return _run_modules(options, run)
+        result = _run_modules(options, run)
+        # Ansible collects the warnings of all modules of a process, and returns them with the outer one
+        return {**result, "warnings": [warning for outcome in result["outcomes"] for warning in outcome.pop("warnings", ())]}
     if options.get("unlock"):
         return run("_unlock", options)
     return _plan(options, run)

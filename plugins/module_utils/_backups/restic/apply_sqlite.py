@@ -69,7 +69,7 @@ except sqlite3.DatabaseError as error:
 database.close()
 sys.exit("it is damaged" if is_damaged else None)
 """
-"""Runs as nobody, and sees only the folder of one copy. The first read applies a journal, and the last close a WAL."""
+"""Runs without privileges, and sees only the folder of one copy. The first read applies a journal, and the last close a WAL."""
 State = tuple[tuple[int, int, int], ...]
 
 

@@ -91,7 +91,7 @@ def _continued(run: Rollout, found: Progress) -> Progress:
 
 def is_unchanged(run: Rollout) -> bool:
     # the wait for an old failure ends without a change of a task
-    if any(not service.done and service.name in run.state.old_failures for service in run.waiting.found):
+    if any(not (service.done or service.monitor_left) and service.name in run.state.old_failures for service in run.waiting.found):
         return False
     # the monitor time of a task ends without a change of the task
     monitored = max((service.monitor_left for service in run.waiting.found), default=0)

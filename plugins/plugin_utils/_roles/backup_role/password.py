@@ -87,4 +87,4 @@ def _confirmation_problem(identity: str) -> str:
         typed = Display().prompt_until(prompt, private=True, seconds=PROMPT_SECONDS)
     if not typed:
         return "The typed vault password was not confirmed, and no vault or archive can verify it. Use a terminal, or a password file."
-    return "" if is_encrypting_password(typed) else "The two vault passwords differ. Run again, and type the same one twice."
+    return "" if is_encrypting_password(typed) else "The two vault passwords differ. Run again with the same password at both prompts."
