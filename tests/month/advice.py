@@ -13,19 +13,20 @@ from .steps import Step
 
 @dataclass(frozen=True)
 class Attempt:
-    """The next run: its commit, its command, the variables that count only for it, and the services to remove before it."""
+    """The next run: its commit, its command, the variables that count only for it, and the steps that come before it."""
 
     commit: Commit
     step: Step
     extra: tuple[str, ...] = ()
-    removed: tuple[str, ...] = ()
+    before: tuple[Step, ...] = ()
 
 
 @dataclass(frozen=True)
 class Case:
-    """A refused attempt, the service that the advice is about, and the last commit that passed."""
+    """A refused attempt, one of its problems, the service that this is about, and the last commit that passed."""
 
     attempt: Attempt
+    problem: str
     name: str
     passed: Commit
 
@@ -34,9 +35,16 @@ class Case:
             return self.attempt
         return replace(self.attempt, commit=self.attempt.commit.changed(self.name, **values))
 
+    def after(self, what: str, name: str) -> Attempt:
+        step = Step(what, "" if what == "stack" else name, accepts=self.attempt.step.accepts)
+        is_known = what == self.attempt.step.what or step in self.attempt.before
+        return self.attempt if is_known else replace(self.attempt, before=(*self.attempt.before, step))
+
     def with_label(self, label: str, value: str) -> Attempt:
         labels = self.attempt.commit.entries.get(self.name, Entry("")).labels
         values = dict.fromkeys(filter(None, f"{labels.get(label, '')},{value}".split(",")))
+        if "today's date" in self.problem:
+            values[f"2027-01-{10 + len(values)}"] = None
         return self.changed(labels={**labels, label: ",".join(values)})
 
     def with_option(self, option: str, value: object) -> Attempt:
@@ -68,12 +76,13 @@ class Advice:
 
 ADVICE = (
     Advice(r"label `?(meshwork\.swarm\.[\w-]+)(?:=|: )([\w/,.-]*[\w/])", Case.with_label, accepts=True),
-    Advice(r"[Rr]un one (?:replica|task)", lambda case: case.changed(replicas=1)),
+    Advice(r"[Rr]un one (?:replica|task)|Set `replicas: 1`", lambda case: case.changed(replicas=1)),
     Advice(r"update_config\.order: stop-first", lambda case: case.changed(starts_first=False)),
     Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"Give the volume a name", Case.with_named_volumes),
-    Advice(r"run `docker service rm (\w+)`", lambda case, name: replace(case.attempt, removed=(*case.attempt.removed, name))),
+    Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),
+    Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after),
     Advice(r"set `pinned(?:: true)?`", lambda case: case.with_option("pinned", True), accepts=True),
     Advice(r"set `prune: true`", lambda case: case.with_stack_option("prune", True), accepts=True),
     Advice(r"(\w+_allow_interruption)", lambda case, name: replace(case.attempt, extra=(f"{name}=true",)), accepts=True),
@@ -87,7 +96,7 @@ def followed(output: str, attempt: Attempt, passed: Commit) -> Attempt:
         found.sort(key=lambda pair: (attempt.step.accepts and not pair[1].accepts, pair[0].start()))
         names = re.findall(r"\b(?:service|container) (web|db|mail|tool|shop_\w+)|\((web|db|mail|tool|shop_\w+)\)", problem)
         for match, advice in found[:1]:
-            attempt = advice.follow(Case(attempt, "".join(names[0]) if names else "", passed), *match.groups())
+            attempt = advice.follow(Case(attempt, problem, "".join(names[0]) if names else "", passed), *match.groups())
     return attempt
 
 

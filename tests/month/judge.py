@@ -258,9 +258,13 @@ class Judge:
         has_same_nodes = run.commit.drained <= run.before.drained and all(
             run.commit.labels(node) == own for node, own in run.before.labels.items()
         )
-        leaves_data = any(self._own_markers(run.before, name, run.commit) for name in run.left_services)
+        leaves_data = any(self._may_leave_data(run, name) for name in run.left_services)
         has_same_forms = all(_form(entry) == _form(past.working) for entry, past in pasts)
         return has_same_forms and (has_same_nodes or run.step.what != "site") and not leaves_data and not run.commit.patched
+
+    def _may_leave_data(self, run: Run, name: str) -> bool:
+        past = self._past[name]
+        return bool(self._own_markers(run.before, name, run.commit) or (not past.markers and (not past.applied or past.applied.mounts)))
 
     def _own_markers(self, seen: Seen, name: str, commit: Commit) -> set[str]:
         """Return the markers of a service that none of those in the commit sees."""

@@ -177,9 +177,10 @@ class Month:
                 self._judge.learn(run)
                 return
             self._judge.learn(run)
-            for name in following.removed:
-                self._event(Step("cli-remove", name))
-            attempt, self._commit = replace(following, removed=()), following.commit
+            self._commit = following.commit
+            for earlier in following.before:
+                (self._run if earlier.what in RUNS else self._event)(earlier)
+            attempt = replace(following, commit=self._commit, before=())
         self._judge.passed(run)
         self._judge.learn(run)
         if step.what in DEPLOYS:

@@ -12,22 +12,22 @@ from .steps import Plot
 
 def shrunk(plot: Plot, fails: Callable[[Plot], bool]) -> Plot:
     """Return a plot that `fails`, and from which no step, service or option can go."""
-    failed_before: list[Plot] = []
-    while smaller := next((each for each in _smaller(plot) if _is_new(each, failed_before) and fails(each)), None):
-        plot = smaller
+    # each try costs a month, so a success does not start the list again until its end
+    tried: list[Plot] = []
+    position = 0
+    while untried := [(number, each) for number, each in enumerate(_smaller(plot)) if each not in tried]:
+        position, smaller = next((pair for pair in untried if pair[0] >= position), untried[0])
+        tried.append(smaller)
+        if fails(smaller):
+            plot = smaller
     return plot
-
-
-def _is_new(plot: Plot, tried: list[Plot]) -> bool:
-    tried.append(plot)
-    return plot not in tried[:-1]
 
 
 def _smaller(plot: Plot) -> Iterator[Plot]:
     first, steps = plot.first, list(plot.steps)
     for name in first.entries if len(first.entries) > 1 else ():
         yield Plot(first.without(name), steps)
-    for length in (4, 2, 1):
+    for length in (3, 1):
         for start in range(1 if length > 1 else 0, len(steps) - length):
             yield Plot(first, steps[:start] + steps[start + length :])
     for number, step in enumerate(steps):
