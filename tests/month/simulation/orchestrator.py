@@ -79,6 +79,8 @@ class Orchestrator:
         for service in self._swarm.services.values():
             if service["ID"] in self._updates:
                 self._roll(service)
+            elif "paused" not in service.get("UpdateStatus", {}).get("State", ""):
+                is_busy |= self._end_twins(service)
             is_busy |= self._scale(service)
         return is_busy or bool(self._updates)
 
@@ -110,6 +112,15 @@ class Orchestrator:
         for slot in [slot for slot in range(1, replicas + 1) if slot not in slots][: max(0, replicas - len(slots))]:
             self._create(service, slot)
         return len(slots) != replicas
+
+    def _end_twins(self, service: Json) -> bool:
+        """The order start-first can leave two tasks in a slot. The updater keeps one, unless the update is paused."""
+        wanted = self._wanted(service)
+        kept = {task["Slot"]: task for task in sorted(wanted, key=lambda task: task["Status"]["State"] == "running")}
+        twins = [task for task in wanted if task is not kept[task["Slot"]]]
+        for task in twins:
+            task["DesiredState"] = "shutdown"
+        return bool(twins)
 
     def _is_dirty(self, task: Json, service: Json) -> bool:
         """A change of the placement alone replaces no task whose node still suits (swarmkit: IsTaskDirty)."""
