@@ -88,9 +88,8 @@ OF_OUTPUT = (
     "playbook.task:Task._ds",
     "playbook.task:Task._parent",
     "playbook.task:Task._uuid",
-    "utils.display:_DeferredWarningContext",
 )
 RUNNING_INVENTORY = "executor.playbook_executor:PlaybookExecutor._inventory"
-OF_PRUNE = "executor.task_queue_manager:TaskQueueManager._stats"
+OF_PRUNE = ("_internal._plugins._strategy:StrategyContext._current", "executor.task_queue_manager:TaskQueueManager._stats")
 
-ALL = [*chain(*PROBED.values()), *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY, OF_PRUNE]
+ALL = [*chain(*PROBED.values()), *OF_VALIDATE, *OF_EXEC, *OF_CACHES, *OF_OUTPUT, RUNNING_INVENTORY, *OF_PRUNE]

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from ansible.plugins.connection import ssh
+from ansible.template import Templar
 from ansible_collections.meshwork.swarm.plugins.action import firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import CONFIRM, CONFIRM_COMMAND
 
@@ -48,7 +49,7 @@ class Runs:
         args = {"role": "worker", "confirm_within": 60}
         values = {"args": args, "async_val": 0, "check_mode": False, "no_log": False, "diff": False, "action": "firewall", **task}
         self.connection = OpenSSH({"ssh_args": "-o ProxyJump=door"}) if options is None else Connection(options)
-        self.action = firewall.ActionModule(SimpleNamespace(**values), self.connection, None, None, None, None)
+        self.action = firewall.ActionModule(SimpleNamespace(**values), self.connection, None, None, Templar(), None)
         self.calls: list[tuple[Any, Any]] = []
         self._results = results
         self.commands: list[tuple[str, Any]] = []

@@ -94,15 +94,16 @@ def test_no_task_runs_if_a_method_works_differently(monkeypatch, owner, name, me
     assert_stops(purpose)
 
 
-def test_prune_stops_if_it_cannot_know_the_failed_hosts(monkeypatch):
+@pytest.mark.parametrize("name", interfaces.OF_PRUNE)
+def test_prune_stops_if_it_cannot_know_the_failed_hosts(name):
     manager = object.__new__(task_queue_manager.TaskQueueManager)
     manager._stats = SimpleNamespace(failures={"w1": 1}, rescued={"m1": 1}, dark={"w2": 1})
     with pytest.raises(UnsupportedAnsible, match="tqm"):
         failures()
-    with StrategyContext(strategy=None, tqm=manager).activate():
+    with StrategyContext(strategy=None, tqm=manager).activate(), pytest.MonkeyPatch.context() as monkeypatch:
         assert failures() == (["w1", "w2"], ["m1"])
-        take_away(monkeypatch, interfaces.OF_PRUNE)
-        with pytest.raises(UnsupportedAnsible, match="_stats"):
+        take_away(monkeypatch, name)
+        with pytest.raises(UnsupportedAnsible, match=name.rpartition(".")[2]):
             failures()
 
 

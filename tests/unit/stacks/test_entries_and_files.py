@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import deploy_module, plan_entries
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.source import short_path
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.contradictions import (
     entries_against_stacks,
     stacks_against_entries,
@@ -86,7 +87,11 @@ def project(run_module, tmp_path):
 def test_an_entry_that_the_stack_would_undo_is_refused(project, options, reason):
     run = project.run({"name": "mini_api", **options})
     (problem,) = entries_against_stacks(run)
-    assert f"belongs to stack mini ({project.file}:" in problem and f"this entry {reason}." in problem and "secret-value" not in problem
+    assert (
+        f"belongs to stack mini ({short_path(str(project.file))}:" in problem
+        and f"this entry {reason}." in problem
+        and "secret-value" not in problem
+    )
     assert stacks_against_entries(run) == [problem]
 
 

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 
 from ..._base.core.context import ServicesContext
@@ -22,7 +22,7 @@ from ..progress.read import ServiceList
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from .earlier_release import Rollback, with_old_contents
-from .history import Deploy, History, Record, parse_record
+from .history import Deploy, History, Record, parse_record, show_record
 from .last_working import last_working
 from .old_records import LABEL
 from .read_history import Records
@@ -181,7 +181,7 @@ class Recording:
             record = replace(record, stack=stack, unverified={**record.unverified, **releases})
             if record != parse_record(self._records.configs.content(subject)):
                 self._records.histories.clear()
-                self._records.configs.store(subject, asdict(record))
+                self._records.configs.store(subject, show_record(record))
 
     def write_failed(self, releases: Mapping[str, Unverified]) -> None:
         """Add these releases to the records of their services."""
@@ -191,7 +191,7 @@ class Recording:
                 record = self._records.history(subject).record
                 record = replace(record, stack=stack_of(services[min(own)]), unverified={**record.unverified, **own})
                 self._records.histories.clear()
-                self._records.configs.store(subject, asdict(record))
+                self._records.configs.store(subject, show_record(record))
 
     def close(self, passed: Collection[str]) -> None:
         """Close the records after the wait for the `passed` services has succeeded."""
@@ -206,7 +206,7 @@ class Recording:
             record = history.closed(names)
             if record != history.record:
                 self._records.histories.clear()
-                self._records.configs.store(subject, asdict(record))
+                self._records.configs.store(subject, show_record(record))
 
     def _is_running(self, name: str) -> bool:
         return all(service.done for service in self._listed.progress([name], self._records.clock))

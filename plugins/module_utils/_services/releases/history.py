@@ -11,7 +11,7 @@ the fingerprint of each service shows that, and also that another client has cha
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import asdict, dataclass, field, fields, replace
 from functools import cached_property
 from itertools import chain
 from typing import Any
@@ -96,6 +96,15 @@ class Record:
     is_rolled_back: bool = False
     time: str = ""
     defaults_before: Mapping[str, str] = field(default_factory=dict)
+
+
+def show_record(record: Record) -> dict[str, Any]:
+    """Return the content that is stored for a record. Only one of a stack with `keep_env` has defaults."""
+
+    def filled(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
+        return {name: value for name, value in pairs if value or name not in ("defaults", "defaults_before")}
+
+    return asdict(record, dict_factory=filled)
 
 
 def parse_record(content: Document) -> Record:

@@ -334,7 +334,7 @@ def test_services_reads_only_the_lists_that_it_needs(run_module: Runner) -> None
     get = engine.get
     engine.get = lambda path, query=None: (paths.append(path), get(path, query))[1]  # type: ignore[method-assign, func-returns-value]
     assert not run_module("services", engine, alone)["changed"]
-    assert paths == ["/info", "/services", "/networks", "/tasks", "/configs", "/nodes"], "the tasks, unproved releases, and the nodes"
+    assert paths == ["/info", "/services", "/networks", "/configs", "/tasks", "/nodes"], "unproved releases, the tasks, and the nodes"
     paths.clear()
     assert not run_module("services", engine, {**alone, "wait": False})["changed"]
     assert paths == ["/info", "/services", "/networks", "/tasks"], "a task can have missed a change of the ports"
