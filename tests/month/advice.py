@@ -60,6 +60,10 @@ class Case:
     def with_mounts_as_before(self) -> Attempt:
         return self.changed(mounts=self.passed.entries[self.name].mounts) if self.name in self.passed.entries else self.attempt
 
+    def with_new_volume(self, target: str, label: str, value: str) -> Attempt:
+        mounts = self.attempt.commit.entries.get(self.name, Entry("")).mounts
+        return replace(self, attempt=self.changed(mounts={**mounts, target: f"{self.name}-new"})).with_label(label, value)
+
     def with_named_volumes(self) -> Attempt:
         entry = self.attempt.commit.entries.get(self.name, Entry(""))
         return self.changed(mounts={target: source or f"{self.name}-named" for target, source in entry.mounts.items()})
@@ -80,6 +84,7 @@ ADVICE = (
     Advice(r"update_config\.order: stop-first", lambda case: case.changed(starts_first=False)),
     Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
+    Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),
     Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after),

@@ -99,6 +99,11 @@ class Commit:
     def follows_variable(self, entry: Entry) -> bool:
         return self.keeps_tag and entry.in_stack and not entry.is_database
 
+    def is_pinned(self, name: str) -> bool:
+        """Return whether the user has asked for all replicas on one node, and so on the same files."""
+        in_stack = name in [f"{STACK}_{service}" for service in self.stack_options.get("pinned", ())]
+        return in_stack or (name in self.entries and "pinned" in self.entries[name].options)
+
     def env(self, entry: Entry) -> frozenset[str]:
         """The variables that a service must have. One of them comes from the private file."""
         lines = {*entry.lines, *(["PRIVATE"] if entry.name == "web" else ())}

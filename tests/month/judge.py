@@ -371,7 +371,7 @@ class Judge:
         if judged and WITHOUT_HOME.isdisjoint(labels):
             demand(all(process.markers == judged[0].markers for process in found.processes), 1, "replicas have split their data", name)
             has_company = any(process.has_had_company for process in judged if process in new or found.replicas > 1)
-            demand(not has_company, 1, "a file has had two writers", name)
+            demand(not has_company or run.commit.is_pinned(name), 1, "a file has had two writers", name)
 
     def _learn_tag(self, run: Run) -> None:
         entry = next(filter(run.commit.follows_variable, run.entries), None)

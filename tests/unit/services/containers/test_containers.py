@@ -175,6 +175,23 @@ def test_a_program_that_ends_during_the_restart_is_reported_with_its_exit_code(h
     assert not failures
 
 
+def test_a_container_that_crashed_before_the_run_is_not_waited_for(host: Host) -> None:
+    crashing, other = {**WEB, "args": ["false"]}, {**WEB, "name": "other"}
+    assert host.attempt(crashing)["failed"]
+    began = host.run.clock.now
+
+    result = host.attempt(crashing, other)
+
+    assert result["failed"] and "container web: it has exited with code 1, and this run does not change it" in result["msg"]
+    assert host["other"]["State"]["Running"] and host.run.clock.now - began < 10
+
+
+def test_a_crashing_container_is_waited_for_after_the_change_of_an_earlier_one(host: Host) -> None:
+    crashing, database = {**WEB, "args": ["false"]}, {**WEB, "name": "db"}
+    assert host.attempt(crashing)["failed"]
+    assert "Timed out" in host.attempt(database, crashing)["msg"]
+
+
 def test_an_address_that_the_swarm_has_lost_is_registered_again(host: Host) -> None:
     host.apply({**WEB, "networks": ["front"]})
     host.engine.managed().attachments.clear()
