@@ -29,8 +29,8 @@
         _backups: "{{ scale_plan._backups | default(omit) }}"
         _volume_nodes: "{{ __services_volumes._volume_nodes | default(omit) }}"
         _timeout_name: services_wait_timeout
-        # as in a deploy, a rollback can take the lock during the wait
-        _unready: []
+        # as in a deploy, a rollback can take the lock during the wait, and a failing service that keeps its number is not waited for
+        _unready: "{{ __services_requested | list }}"
         wait_timeout: "{{ scale_plan.wait_timeout }}"
       run_once: true
       delegate_to: "{{ live_manager_host }}"

@@ -120,13 +120,20 @@ def test_a_label_of_a_node_does_not_take_the_place_of_the_pin(swarm):
     assert constraints(swarm) == ["node.hostname == node2", "node.labels.disk == ssd"]
 
 
+def test_no_pin_is_advised_for_tasks_that_run_on_several_nodes(swarm):
+    swarm.engine.spreads = True
+    assert swarm.deploy(WEB | {"replicas": 2}) == "silent"
+    result = swarm.run_module("services", swarm.engine, {"services": [UPLOADS | {"replicas": 2}]})
+    assert "Run one replica. " in result["msg"] and "pinned" not in result["msg"]
+
+
 def test_a_default_pin_on_several_replicas_is_a_fault(swarm):
     entry = WEB | mount("/srv/www", "/www")
     assert swarm.deploy(entry) == "silent"
     scale_with_cli(swarm, 3)
     assert swarm.deploy({"name": "db", "replicas": 2}) == "silent"
     result = swarm.run_module("services", swarm.engine, {"services": [entry]})
-    assert result["failed"] and "all its 2 replicas run on one node" in result["msg"]
+    assert result["failed"] and "all its 2 replicas run on one node" in result["msg"] and "Set `replicas: 1`" in result["msg"]
     assert swarm.deploy(entry | {"pinned": True}) == "silent"
 
 

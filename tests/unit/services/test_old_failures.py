@@ -77,6 +77,22 @@ def test_an_old_failure_is_named_within_seconds_of_the_other_work(swarm, event):
     assert result["_release"]["updated"] == ["web"] and result["_release"]["failed"] == ["bad"]
 
 
+@pytest.mark.parametrize(("state", "is_completed"), [("rejected", True), ("failed", False)])
+def test_a_retry_completes_an_update_that_only_a_failed_pull_has_paused(swarm, state, is_completed):
+    assert not swarm.run(WEB | {"replicas": 2})["failed"]
+    old = swarm.tasks("web:1")[0]
+    assert not swarm.run(HOTFIX | {"replicas": 2})["failed"]
+    old["DesiredState"], old["Status"]["State"] = "running", "running"
+    first = swarm.tasks("web:2")[0]
+    first["DesiredState"], first["Status"]["State"] = "shutdown", state
+    (service,) = swarm.engine.managed().services.values()
+    service["UpdateStatus"] = {"State": "paused"}
+
+    result = swarm.run(HOTFIX | {"replicas": 2})
+
+    assert (not result["failed"], old["DesiredState"] == "shutdown") == (is_completed, is_completed)
+
+
 def test_a_service_that_an_earlier_phase_has_disturbed_gets_the_whole_time(swarm):
     assert not swarm.run(BAD)["failed"]
     swarm.crash("bad:1")

@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from itertools import takewhile
 from typing import Any
 
 from ..._base.core.commands import Commands
 from ..._base.core.context import ContainersContext
 from ..._base.core.errors import EngineError, SwarmError
-from ..._base.core.plan import Plan, Step, Wait
+from ..._base.core.item import Item
+from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.table import check_api, show
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
@@ -28,7 +30,7 @@ from ..spec.mounts import without_defaults
 from .apply_answers import is_unverified, note_release, owed_ports
 from .apply_change import Changes
 from .model import CONTAINER, check_sysctls, parse_containers
-from .plan import Change, Containers, RequestedContainers, is_running, plan_containers, plan_port_tests, unready
+from .plan import Change, Containers, RequestedContainers, is_broken, is_running, plan_containers, plan_port_tests, unready
 from .read import ContainerReader
 from .read_silent_ports import find_silent_ports
 from .whole import Whole
@@ -37,6 +39,11 @@ from .whole import Whole
 def _test_step(name: str) -> Step:
     description = f"test the ports of container {name}: an earlier run did not verify them"
     return Step("wait", f"container {name}", description, Wait("they answer"), name=name)
+
+
+def _fault(container: Item) -> Problem:
+    reason = unready(container).replace(f"container {container.name}", "it", 1)
+    return Problem(f"container {container.name}", f"{reason}, and this run does not change it", f"See `docker logs {container.name}`")
 
 
 class ContainersWork(Reconciliation[Containers]):
@@ -77,7 +84,14 @@ class ContainersWork(Reconciliation[Containers]):
         planned = {step.name for step in plan.steps} | self._changed
         running = [name for name, item in plan.after.items.items() if name not in planned and is_running(item)]
         tests = [_test_step(name) for name in running if self._requires_answer and is_unverified(name)]
-        return replace(plan, steps=(*plan.steps, *tests))
+        faults = [_fault(found.items[name]) for name in self._broken_before(found, planned)]
+        return replace(plan, steps=(*plan.steps, *tests), faults=(*plan.faults, *faults))
+
+    def _broken_before(self, found: Containers, changed: Collection[str]) -> list[str]:
+        """Return the containers that fail, and that the run cannot mend. The change of an earlier one can, as that of their database."""
+        untouched = takewhile(lambda entry: entry.name not in changed, self.requested.items)
+        names = [entry.name for entry in untouched if entry.state == "present" and entry.name in found.items]
+        return [name for name in names if is_broken(found.items[name])]
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError."""
@@ -98,7 +112,8 @@ class ContainersWork(Reconciliation[Containers]):
 
     def pending(self, found: Containers) -> Sequence[str]:
         running = [found.items[entry.name] for entry in self.requested.items if entry.state == "present" and entry.name in found.items]
-        return [] if self._context.unjudged else [*filter(None, map(unready, running))]
+        broken = self._broken_before(found, self._changed)
+        return [] if self._context.unjudged else [*filter(None, (unready(item) for item in running if item.name not in broken))]
 
     def show(self, state: Containers) -> Mapping[str, Any]:
         return {name: {**show(CONTAINER, item.values), "running": is_running(item)} for name, item in state.items.items()}

@@ -22,7 +22,7 @@ from ..._networks.attachments.aside import FAILED, REPLACED, aside
 from ..http_checks.silent_ports import SilentPort
 from ..spec.container import SECOND
 from .model import CONTAINER
-from .plan import Change, is_running, unready
+from .plan import Change, is_broken, is_running, unready
 from .ports import ENDPOINTS
 from .read import ContainerReader
 from .read_silent_ports import lost_ports, served_ports
@@ -145,7 +145,7 @@ class Changes:
                 self._create(change, trial)
             except _StillStarting as error:
                 # a return to a container that did not work either would only cut the first start of this one
-                if old and old.name == entry.name and _is_broken(old) and not trial.involves_displaced:
+                if old and old.name == entry.name and is_broken(old) and not trial.involves_displaced:
                     self._accept([trial])
                 elif old or trial.involves_displaced:
                     raise _StillStarting(f"{error} {INTERRUPTED} {LONGER_WAIT}") from None
@@ -318,12 +318,6 @@ class Changes:
         # after a cancelled attempt, the swarm also withdraws the next one, and assigns its address to others
         if errors and not look_until(lambda: attempt("restart"), bool, self._deadline):
             raise errors[-1]
-
-
-def _is_broken(container: Item) -> bool:
-    """Return whether a container certainly did not work. One that is stopped or starting can."""
-    state = container.document["State"]
-    return bool(state.get("Restarting") or (state.get("Running") and dig(state, ("Health", "Status")) == "unhealthy"))
 
 
 def _keeps_places(old: Item, new: Item) -> bool:

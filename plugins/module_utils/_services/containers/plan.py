@@ -345,6 +345,12 @@ def _conflicts(starting: Sequence[Item], after: Mapping[str, Item], found: Conta
         yield from (Problem(item.where, reason, "Use another one") for reason in reasons[:1])
 
 
+def is_broken(container: Item) -> bool:
+    """Return whether a container certainly did not work. One that is stopped or starting can."""
+    state = container.document["State"]
+    return bool(state.get("Restarting") or (state.get("Running") and dig(state, ("Health", "Status")) == "unhealthy"))
+
+
 def unready(item: Item) -> str:
     """Return why a container that should run does not serve, "" if it does."""
     state = item.document["State"]

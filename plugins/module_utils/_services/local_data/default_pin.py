@@ -79,7 +79,8 @@ class DefaultPins(Homes):
                 self.problems.append(Problem(service.item.where, reason, fix))
             elif "image" in service.item.values and not self.rolls_back and not database_mounts(service.spec):
                 # another client has scaled it. That stops no `scale` and no rollback. A database has its own fault, which no pin mends
-                self.faults.append(Problem(service.item.where, f"all its {service.replicas} replicas run on one node: {reason}", fix))
+                reason = f"all its {service.replicas} replicas run on one node, and write to the same files: {reason}"
+                self.faults.append(Problem(service.item.where, reason, f"Set `replicas: 1`. {fix}"))
         return has_data_there
 
     def _follows_others(self, name: str) -> bool:

@@ -261,8 +261,10 @@ def spread_data(change: Change) -> Iterator[Risk]:
     spread = [data for data in spread if was_single or change.replaces_tasks or data not in had]
     if not spread:
         return
+    # Docker spreads replicas, and a pin is refused for tasks that already run on several nodes
+    can_be_pinned = was_single or not change.tasks_before
     fixes = [
-        "Run one replica, or set `pinned` to keep all tasks on one node",
+        "Run one replica, or set `pinned` to keep all tasks on one node" if can_be_pinned else "Run one replica",
         f"If the data may be lost, add the service label {DISPOSABLE_LABEL}={SOURCE}",
         f"If all nodes have the same files, use {SHARED_LABEL}",
     ]

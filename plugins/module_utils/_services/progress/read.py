@@ -37,7 +37,7 @@ from ..spec.tasks import is_global
 from .convergence import progress
 from .read_documents import ServiceDocuments
 from .service_progress import Progress
-from .stuck import is_overdue, is_stuck
+from .stuck import is_stuck, why_overdue
 
 SLOW_STATES = ("pending", "preparing", "starting")
 """A task can be in these states for minutes: it waits for a node, for its image, or for its health check."""
@@ -123,11 +123,12 @@ class ServiceList(ServiceDocuments):
         tasks = self.tasks([service.id for service in in_progress])
         return frozenset(service.name for service in in_progress if is_stuck(self.by_id[service.id], tasks[service.id], clock))
 
-    def overdue(self, names: Collection[str], clock: float | None, wait_timeout: float) -> list[str]:
-        """Return those of the named services whose tasks have waited too long for their health check."""
+    def overdue(self, names: Collection[str], clock: float | None, wait_timeout: float) -> dict[str, str]:
+        """Return those of the named services that need new tasks without a change, each with the reason."""
         named = {service["Spec"]["Name"]: service for service in self.documents if service["Spec"]["Name"] in names}
         tasks = self.tasks([service["ID"] for service in named.values()])
-        return [name for name, service in named.items() if is_overdue(service, tasks[service["ID"]], clock, wait_timeout)]
+        reasons = {name: why_overdue(service, tasks[service["ID"]], clock, wait_timeout) for name, service in named.items()}
+        return {name: reason for name, reason in reasons.items() if reason}
 
     def _announced(self, tasks: set[str]) -> dict[str, Sequence[str]]:
         found: dict[str, Sequence[str]] = {}

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ..._base.core.plan import Step
@@ -58,8 +58,27 @@ def is_overdue(service: Document, tasks: Sequence[Document], clock: float | None
     return 0 < wait_timeout <= clock - max(starts)
 
 
-def with_overdue(step: Step, overdue: Collection[str], wait_timeout: float | None) -> Step:
+def is_left_half_done(service: Document, tasks: Sequence[Document]) -> bool:
+    """Return whether Docker has paused an update only for tasks that it could not start, and their successors run beside old ones.
+
+    That follows an outage of the registry. Docker never continues such an update by itself.
+    """
+    if dig(service, ("UpdateStatus", "State")) != "paused":
+        return False
+    newest = of_template(service, tasks)
+    states = {task["Status"]["State"] for task in newest}
+    return states == {"rejected", "running"} and any(is_running(task) and task not in newest for task in tasks)
+
+
+def why_overdue(service: Document, tasks: Sequence[Document], clock: float | None, wait_timeout: float) -> str:
+    """Return why a service gets new tasks without a change; "" if it does not."""
+    if is_overdue(service, tasks, clock, wait_timeout):
+        return f"no task has passed its health check in {wait_timeout:g} s"
+    return "Docker paused its last update for a task that could not start then" if is_left_half_done(service, tasks) else ""
+
+
+def with_overdue(step: Step, overdue: Mapping[str, str]) -> Step:
     """Return the step, with the reason why it updates a service that has not changed."""
     if step.action != "update" or step.name not in overdue:
         return step
-    return replace(step, impact=f"{step.impact}, because no task has passed its health check in {wait_timeout or 0:g} s")
+    return replace(step, impact=f"{step.impact}, because {overdue[step.name]}")

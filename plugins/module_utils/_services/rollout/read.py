@@ -36,7 +36,7 @@ def read_swarm(run: Rollout) -> Services:
     # an entry that only scales a service, or waits for it, replaces no task
     defined = {item.name for item in present if {"image", "publish"} & set(item.values)}.difference(run.state.updated, run.state.created)
     if run.to_force is not None:
-        run.overdue = run.listed.overdue(defined, run.clock, run.requested.wait_timeout or 0) if run.waits else []
+        run.overdue = run.listed.overdue(defined, run.clock, run.requested.wait_timeout or 0) if run.waits else {}
         forced, run.to_force = {*run.to_force, *run.overdue}, None
         run.state.forced.update({item.name: forced_updates(item.document) + 1 for item in services.items if item.name in forced})
     removed, _unlisted = find_removed(run.requested, services)

@@ -32,7 +32,7 @@ def plan_run(run: Rollout, found: Services) -> Plan[Services]:
     faults = (*(plan.faults if run.context.continued is None else ()), *run.failing_checks.values())
     plan = replace(plan, warnings=() if run.context.warned else plan.warnings, faults=faults)
     plan = with_taken_ports(plan, run.requested.items, run.listeners)
-    steps = [run.verification.with_way_back(with_overdue(step, run.overdue, run.requested.wait_timeout)) for step in plan.steps]
+    steps = [run.verification.with_way_back(with_overdue(step, run.overdue)) for step in plan.steps]
     steps += _planned_rollbacks(run, found, {step.name for step in steps})
     released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
     checks = run.verification.steps([*released, *run.state.rolled_back])

@@ -69,7 +69,7 @@ class Rollout(ManagerWork[Services]):
         # only the first read forces updates, and no run that continues a wait
         continued = bool(self.watch and self.watch.until is not None)
         self.to_force = None if continued else [entry["name"] for entry in entries if entry["force"]]
-        self.overdue: list[str] = []
+        self.overdue: dict[str, str] = {}
         self.must_stay = False
         self.read_at = 0.0
         self.announced: dict[str, Sequence[str] | None] = {}

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from time import monotonic
 from typing import Any
@@ -18,6 +18,7 @@ from ..._base.engine.lock import SwarmLock
 from ..._base.engine.logs import read_log
 from ..._base.engine.plain import reading_engine
 from ..._base.engine.releases import mark_verified, note_broken
+from ..._cluster.membership.model import instant
 from ..._cluster.nodes.read import list_nodes
 from ..http_checks.answers import FAILED, PASSED, Answer, Baseline
 from ..http_checks.check_results import CheckRequest, CheckResults, RemoteCheck, list_services
@@ -29,8 +30,10 @@ from ..http_checks.send import Sender, await_answers, await_ports
 from ..http_checks.send_names import SenderWithNames, name_targets
 from ..http_checks.silent_ports import SilentPort, read_silent_ports
 from ..http_checks.targets import Swarm, Target, TargetNode, check_targets, failing_task, port_targets
+from ..progress.convergence import progress
 from ..progress.read_silent_ports import find_silent_ports
 from ..spec.placement import drained_services
+from ..spec.tasks import tasks_by_service
 
 MOST_LOGS = 5
 REMOTE = "Ports and checks are not tested, because docker_host is a remote Engine."
@@ -74,6 +77,17 @@ def _kept_lock(engine: Engine, run: str) -> SwarmLock:
     return lock
 
 
+def _crashing(engine: Engine, names: Collection[str]) -> set[str]:
+    """Return the services whose tasks keep failing. The run waits for an unchanged one only after its checks, or not at all."""
+    services = [service for service in engine.get("/services", {"status": "true"}) or () if service["Spec"]["Name"] in names]
+    if not services:
+        return set()
+    tasks = tasks_by_service(engine.get("/tasks", {"filters": {"service": [service["ID"] for service in services]}}) or ())
+    clock = instant(str(engine.get("/info").get("SystemTime") or ""))
+    found = [progress(service, tasks.get(service["ID"], ()), {}, clock=clock) for service in services]
+    return {service.name for service in found if service.failures and not service.done}
+
+
 class SwarmChecks:
     """Sends the checks from a manager."""
 
@@ -105,7 +119,7 @@ class SwarmChecks:
         is_dead = bool(request.failing_ports(silent_ports))
         verified = not self._remote_checks and not (is_worse or is_dead or (request.requires_answer and self._overruled))
         if verified and request.verifies:
-            mark_verified(self._engine, request.verifies)
+            mark_verified(self._engine, set(request.verifies) - _crashing(self._engine, request.verifies))
         if request.broken:
             note_broken(self._engine, request.blamed, request.broken)
         warnings = self._checks.warnings if self._engine.on_this_host else [REMOTE]

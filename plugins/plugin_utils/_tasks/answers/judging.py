@@ -84,7 +84,9 @@ def _end_release(requests: Requests, message: str, failing: Collection[str]) -> 
 def _note_broken(requests: Requests, worse: list[Answer]) -> None:
     """Add the broken ports and checks of other services to the record of a release. Otherwise, a retry would accept them."""
     released = released_services(requests.run)
-    broken = sorted({answer.name for answer in worse if answer.service and answer.service not in released})
+    # the baseline also demands what the unverified release of another service broke before this run
+    new = rules.worse_answers(requests.comparison.noted(), worse)
+    broken = sorted({answer.name for answer in new if answer.service and answer.service not in released})
     _since, lock = LockState().read()
     if released and broken and lock != LOST:
         with suppress(SwarmError):
