@@ -337,8 +337,8 @@ def test_services_reads_only_the_lists_that_it_needs(run_module: Runner) -> None
     assert paths == ["/info", "/services", "/networks", "/configs", "/tasks", "/nodes"], "unproved releases, the tasks, and the nodes"
     paths.clear()
     assert not run_module("services", engine, {**alone, "wait": False})["changed"]
-    assert paths == ["/info", "/services", "/networks", "/tasks"], "a task can have missed a change of the ports"
+    assert paths == ["/info", "/services", "/networks", "/configs", "/tasks"], "the last release that worked, and tasks with old ports"
     paths.clear()
     published = {"name": "web", "publish": [{"target_port": 80, "published_port": 8080}]}
     assert run_module("services", engine, {"services": [published], "wait": False}, check=True)["changed"]
-    assert paths == ["/info", "/services", "/networks", "/nodes", "/tasks", "/tasks"], "also the addresses on the ingress network"
+    assert paths == ["/info", "/services", "/networks", "/nodes", "/tasks", "/configs", "/tasks"], "also the addresses of the routing mesh"
