@@ -89,7 +89,8 @@ def end_failed_release(
     # nor does it help a service that it did not have
     only_new_fail = bool(release.failed) and set(release.failed) <= set(release.created)
     if is_worse and not only_new_fail and not groups and set(staying).intersection(release.updated):
-        lines.append("To return, deploy the earlier release.")
+        # after a moved tag, the files of the earlier release are those of the failed one
+        lines.append("To return, run the playbook rollback, or deploy the earlier release.")
         # it creates no removed service again
         if not release.removed and _reach_of_rollback_all(release, stacks, failing).intersection(staying, release.updated):
             lines[-1] += " `on_failure: rollback_all` does that automatically."

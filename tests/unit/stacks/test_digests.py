@@ -181,6 +181,7 @@ def test_the_playbook_rollback_returns_to_the_earlier_build(shop: Shop, of_versi
         result = shop.run_module("services", shop.engine, options)
         assert (result["failed"], result["changed"]) == (False, changed), result
         assert shop.images() == {"shop_web": first}
+        assert not changed or "the next deploy undoes this rollback" in " ".join(shop.run_module.warnings)
 
 
 @pytest.mark.parametrize("has_image", [True, False])

@@ -26,7 +26,7 @@ from ..secrets.model import CONFIG, SECRET, Named, logical_name, names_by_id
 from ..secrets.use import references
 from ..spec.auto_pin import without_auto_pin
 from ..spec.completion import is_periodic
-from ..spec.image_names import image_of
+from ..spec.image_names import image_name_of, image_of
 from ..spec.model import SERVICE, is_job
 from ..spec.schedule import schedule_of
 from .history import History, State
@@ -219,9 +219,10 @@ def _inventory_advice(history: History, name: str, target: Document, options: tu
     needed = [f"image {image_of(target)!r}" if place == "image" else f"the earlier {place}" for place in shown]
     if not needed:
         return []
-    return [
-        f"service {name}: the next site or deploy undoes this rollback, unless the inventory or the Compose file has {', '.join(needed)}."
-    ]
+    # only a deploy follows a tag that has moved
+    is_same_tag = changed == ["image"] and image_name_of(target).tag == image_name_of(history.spec(name)).tag
+    runs = "deploy" if is_same_tag else "site or deploy"
+    return [f"service {name}: the next {runs} undoes this rollback, unless the inventory or the Compose file has {', '.join(needed)}."]
 
 
 def _has_new_default(before: State, after: State) -> bool:
