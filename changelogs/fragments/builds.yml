@@ -1,7 +1,8 @@
 ---
 breaking_changes:
   - >-
-    The playbooks ``stack`` and ``service``, and ``force``, deploy the newest build of a tag to each service but a recognized database. Local data no longer holds a build back.
+    The playbooks ``stack`` and ``service``, and ``force``, deploy the newest build of a tag to each service but a recognized database. Local data no
+    longer holds a build back.
     To keep the build of another service, write its digest in ``image``.
   - >-
     The playbooks ``stack`` and ``service`` fail if they deploy nothing and the registry does not say whether a tag has moved.
@@ -15,8 +16,10 @@ minor_changes:
   - The services of a stack that run several builds of one tag are no longer refused.
 bugfixes:
   - >-
-    An update, a scale-up, a restart, a rollback, a new secret or config and the replacement of a network are refused if the registry has deleted the build and a suitable node has never run it.
+    An update, a scale-up, a restart, a rollback, a new secret or config and the replacement of a network are refused if the registry has deleted the
+    build and a suitable node has never run it.
     A drain that moves such a task needs ``swarm_allow_interruption``.
   - >-
-    ``site``, the roles and ``restart`` no longer keep a build that has failed. They use the last one that worked. ``site`` and the roles use the newest one if none has.
+    ``site``, the roles and ``restart`` no longer keep a build that has failed. They use the last one that worked. ``site`` and the roles use the
+    newest one if none has.
   - Messages about ``keep_env`` show a value only if it is part of an image or a number of replicas.

@@ -1,3 +1,4 @@
+---
 breaking_changes:
   - Replicas that would split a writable folder of the host between nodes are refused, as for a volume. Mount the folder read-only, set ``pinned``,
     or name it in the label ``meshwork.swarm.shared``. A share that the manager has mounted needs nothing.

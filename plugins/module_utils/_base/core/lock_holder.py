@@ -37,6 +37,7 @@ class LockLost(SwarmError):
         super().__init__(
             f"this swarm: the run has lost its lock, and starts no further step. {reason}."
             " To complete the work, run the same command again when no other run is in progress."
+            " After a rollback, revert the inventory first."
         )
 
 
