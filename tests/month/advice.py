@@ -35,8 +35,8 @@ class Case:
             return self.attempt
         return replace(self.attempt, commit=self.attempt.commit.changed(self.name, **values))
 
-    def after(self, what: str, name: str) -> Attempt:
-        step = Step(what, "" if what == "stack" else name, accepts=self.attempt.step.accepts)
+    def after(self, what: str, name: str, value: str = "") -> Attempt:
+        step = Step(what, "" if what == "stack" else name, value, accepts=self.attempt.step.accepts)
         is_known = what == self.attempt.step.what or step in self.attempt.before
         return self.attempt if is_known else replace(self.attempt, before=(*self.attempt.before, step))
 
@@ -85,6 +85,7 @@ ADVICE = (
     Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
+    Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),
     Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after),

@@ -179,7 +179,9 @@ class Judge:
                     self._is_as_asked(run, entry, 6)
 
     def repeated(self, run: Run) -> None:
-        demand(run.ended.code == 0, 3, "the second run fails")
+        # a deploy that changes nothing must know whether its tags have moved
+        is_in_doubt = self._events.is_registry_down and run.step.what in FOLLOWS_TAGS
+        demand(run.ended.code == 0 or is_in_doubt, 3, "the second run fails")
         demand(run.before.definitions == run.after.definitions, 3, "the second run changes something")
         demand(not run.replaced, 3, "the second run replaces tasks", run.replaced)
 
@@ -296,6 +298,10 @@ class Judge:
         if entry.name == CONTAINER:
             # a container knows only the name of its image
             return kept if past.image == image else set(pushed)
+        before = run.before.objects.get(entry.name)
+        if entry.is_database and before and before.image == image and not kept:
+            # also a build that has never worked can have changed the files, so a database may keep it
+            return set(pushed)
         if run.step.what in FOLLOWS_TAGS and not entry.is_database:
             has_other_news = self._events.is_registry_down and run.before.definitions != run.after.definitions
             return newest | (kept if has_other_news else set())

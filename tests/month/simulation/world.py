@@ -82,7 +82,7 @@ class Simulation:
     def look(self) -> Seen:
         CLOCK.advance(PAUSE)
         running = [node for node in self._nodes.values() if not node.is_off]
-        containers = [container for node in running for container in node.containers.values()]
+        containers = [container for node in running for container in node.containers.values() if container["State"]["Running"]]
         processes = [process for node in running for process in node.processes()]
         documents = (list(self._swarm.services.values()), containers, list(self._swarm.nodes.values()))
         return read_swarm(*documents, processes, lambda port: self.answer(MANAGER, port))
