@@ -93,6 +93,13 @@ def test_a_retry_completes_an_update_that_only_a_failed_pull_has_paused(swarm, s
     assert (not result["failed"], old["DesiredState"] == "shutdown") == (is_completed, is_completed)
 
 
+def test_no_rollback_returns_to_a_first_release_that_never_ran(swarm):
+    swarm.engine.managed().failing["web:1"] = 1
+    assert swarm.run(WEB)["failed"] and not swarm.run(HOTFIX)["failed"]
+    result = swarm.run({"name": "web", "_earlier_release": True})
+    assert result["failed"] and "cannot undo its last deploy, which created web" in result["msg"]
+
+
 def test_a_service_that_an_earlier_phase_has_disturbed_gets_the_whole_time(swarm):
     assert not swarm.run(BAD)["failed"]
     swarm.crash("bad:1")

@@ -239,9 +239,15 @@ class Recording:
             return history.with_defaults(self._deploys) if has_new_defaults else history.record
         of_stack = next((self._deploys[name] for name in specs if name in self._deploys), None)
         history = history.begun(bool(self._context.roll_back) or history.is_unfinished(steps, self._is_running), of_stack)
-        members = {name: history.deployed(name, spec, self._deploys.get(name), name in created) for name, spec in specs.items()}
+        # a lone service has no record of its creation, and no rollback may return to a first release that never ran
+        new = created if stack else {name for name in specs if self._has_never_run(name)}
+        members = {name: history.deployed(name, spec, self._deploys.get(name), name in new) for name, spec in specs.items()}
         is_open = stack in (self._context.continued or ())
         return replace(history.record, services={**history.record.services, **members}, is_open=is_open)
+
+    def _has_never_run(self, name: str) -> bool:
+        history = self._records.of_service(name)
+        return name in history.record.unverified and not self._is_running(name) and last_working(history, name, self._is_running) is None
 
     def _is_release(self, history: History, name: str, spec: Document) -> bool:
         if changed_options(history.spec(name), spec) or self._new_values(name):
