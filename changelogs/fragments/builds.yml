@@ -15,6 +15,7 @@ minor_changes:
   - A database that keeps its build is a line of the result, and no warning.
   - The services of a stack that run several builds of one tag are no longer refused.
 bugfixes:
+  - An update that would stop a task for an image of a registry that Docker does not trust is refused. Run ``site --tags engine`` first.
   - >-
     An update, a scale-up, a restart, a rollback, a new secret or config and the replacement of a network are refused if the registry has deleted the
     build and a suitable node has never run it.

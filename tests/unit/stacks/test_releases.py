@@ -340,6 +340,17 @@ def test_registry_that_does_not_answer_is_a_warning(shop: Shop, error: Exception
     assert shop.deploy("2")
 
 
+@pytest.mark.parametrize("error", ["http: server gave HTTP response to HTTPS client", "tls: x509: certificate signed by unknown authority"])
+def test_no_task_stops_for_a_registry_that_docker_does_not_trust(shop: Shop, error: str) -> None:
+    shop.deploy()
+    shop.registry.error = Refusal(500, error)
+    assert "Add it to `insecure-registries`" in shop.plan("2").problems[0]
+    # the same run can make Docker trust the registry of a new service
+    shop.compose["services"]["api"] = API
+    shop.options = {"_compare_tags": False}
+    assert shop.plan("1").problems == ()
+
+
 @pytest.mark.parametrize("reviewed_with", ["first", "second"])
 def test_approved_plan_holds_for_a_new_token_but_not_for_another_user(shop: Shop, reviewed_with: str) -> None:
     shop.compose["services"]["db"] = {"image": f"{REGISTRY}/db:1"}

@@ -23,6 +23,7 @@ WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
 _LIMITED = re.compile("toomanyrequests|too many requests|HTTP 429", re.IGNORECASE)
 _MISSING = re.compile("manifest unknown|name unknown|unknown: .*not found", re.IGNORECASE)
+_UNTRUSTED = re.compile("server gave HTTP response to HTTPS client|x509: ")
 MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "386": "i386", "loong64": "loongarch64"}
 """The architectures of images for which the kernel and QEMU have other names."""
 ALSO_RUNS = {"x86_64": ("i386",), "aarch64": ("arm",), "armv7l": ("arm",), "armv6l": ("arm",), "i686": ("i386",)}
@@ -47,6 +48,11 @@ class Answer:
     error: str = ""
     architectures: tuple[str, ...] = ()
     """Empty if they are unknown: the Engine does not read that of a single manifest in the OCI format."""
+
+    @property
+    def is_untrusted(self) -> bool:
+        """Whether Docker rejects the registry itself. Unlike an outage, this lasts until Docker has other settings."""
+        return bool(_UNTRUSTED.search(self.error))
 
 
 @dataclass(frozen=True)
@@ -84,6 +90,10 @@ class Pull:
     @property
     def registry(self) -> str:
         return registry_of(self.image)
+
+    @property
+    def stops_running_task(self) -> bool:
+        return bool(self.old_image) and self.starts_tasks and self.stops_first
 
     @property
     def inherits_login(self) -> bool:
@@ -129,6 +139,9 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
     if answer.reply is Reply.SILENT:
         if copies.on_a_node and not pull.replaces_login:
             return ""
+        if answer.is_untrusted and pull.stops_running_task and not (copies.on_a_node or copies.may_be_loaded):
+            fix = "Add it to `insecure-registries` of engine_daemon, or install its certificate, and run `site --tags engine` first"
+            return Problem(pull.where, f"Docker does not trust the registry of {pull.image} ({answer.error})", f"{fix}. {WAY_AROUND}")
         return f"image {pull.image}: {pull.registry} did not answer, so the plan could not test the pull ({answer.error})."
     # Docker Hub denies each name that does not exist, such as that of a local build
     local_name = pull.registry == HUB and "/" not in ImageName(pull.image).tag and "denied:" in answer.error

@@ -197,7 +197,8 @@ class PullTests:
 
     def _copies(self, pull: Pull, service: Item) -> Copies:
         on_a_node = bool(self._nodes_with(pull.image))
-        is_open = not on_a_node and self._answers[pull.image].reply is not Reply.SILENT
+        answer = self._answers[pull.image]
+        is_open = not on_a_node and (answer.reply is not Reply.SILENT or answer.is_untrusted)
         return Copies(on_a_node, is_open and self._may_be_loaded(pull, service))
 
     def _may_be_loaded(self, pull: Pull, service: Item) -> bool:
