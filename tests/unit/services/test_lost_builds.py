@@ -117,9 +117,20 @@ def test_the_refusal_of_a_rollback_first_names_a_way_to_the_earlier_build(notes:
     notes.clean_up()
     notes.deploy(follows=True)
     message = run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["msg"]
-    assert message.index("set the availability of node2") < message.index(DEPLOY)
+    assert message.index("set the availability of node2") < message.index(DEPLOY) and "newest build" not in message
     notes.set_nodes("pause", "node2", "node3")
     assert not run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["failed"]
+    assert notes.image() == notes.first
+
+
+def test_a_release_that_runs_and_has_failed_its_checks_returns_to_a_lost_build(notes: Notes) -> None:
+    notes.clean_up()
+    # a playbook judges the ports after the module, and only then verifies the release
+    passed = {"name": "check /health of service notes", "service": "notes", "node": "node1", "state": "passed", "is_check": True}
+    options = {"services": [NOTES], "_compare_tags": True, "_noted": [passed]}
+    assert notes.run("services", notes.engine, options)["changed"]
+    result = run_on_running(notes.run, notes.engine, "rollback", "service", "notes")
+    assert not result["failed"], result["msg"]
     assert notes.image() == notes.first
 
 

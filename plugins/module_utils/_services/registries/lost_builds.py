@@ -35,7 +35,7 @@ class LostBuild:
         stack = stack_of(service)
         command = f"stack -e stack={stack}" if stack else f"service -e service={service['Spec']['Name']}"
         deploy = f"run `ansible-playbook meshwork.swarm.{command}`"
-        if not self.newest:
+        if is_return or not self.newest:
             fixes = [f"Push this build again, or set another `image` and {deploy}"]
         elif needs_digest:
             fixes = [f"To deploy the newest build, write `image: {self.image.with_digest(self.newest)}` and {deploy}"]

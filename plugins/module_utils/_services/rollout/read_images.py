@@ -158,8 +158,8 @@ class Images:
             has_digest = "image" in written.values and not tag_of(written) and not requested.rolls_back
             needs_digest = has_digest or is_database(written, before.get(name), plan.before)
             problem = build.problem(written.where, after[name].document, needs_digest, requested.rolls_back)
-            # a service that is down has nothing to lose, and Docker also tries the nodes that have the build
-            if build.having and name in before and not tests.runs(before[name].id):
+            # Docker also tries the nodes that have the build
+            if build.having and name in before and (_returns(before[name], build, plan.before) or not tests.runs(before[name].id)):
                 warnings.append(str(problem))
             else:
                 problems.append(problem)
@@ -172,6 +172,12 @@ class Images:
         if name.digest and (image in map(image_of, specs) or self._pulls().is_known(image)):
             return self._pulls().lost_build(name, planned.values)
         return None
+
+
+def _returns(service: Item, build: LostBuild, found: Services) -> bool:
+    """Return whether a build is the way back from a failed release. Like a service that is down, that has nothing to lose."""
+    worked = image_of(found.worked.get(service.name) or {})
+    return worked == str(build.image) and worked != service.values["image"]
 
 
 def _with_image(entry: Item, image: ImageName) -> Item:
