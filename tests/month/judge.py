@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from .commits import CONTAINER, CONTAINER_NODE, PAGE, Commit, Entry, image_of
-from .seen import Ended, Found, Seen, crashes
+from .seen import Ended, Found, Seen, fails
 from .steps import DEPLOYS, Step
 
 ABANDON, CONCURRENT = "meshwork.swarm.abandon", "meshwork.swarm.concurrent"
@@ -225,7 +225,7 @@ class Judge:
         events, past = self._events, self._past[entry.name]
         is_same = self._is_unchanged(run, entry)
         builds = self._builds(run, entry)
-        if any(map(crashes, builds)) or entry.name in events.crashing:
+        if any(map(fails, builds)) or entry.name in events.crashing:
             yield is_same and not run.has_worked(entry.name) and (entry.name in events.crashing or run.step.what not in FOLLOWS_TAGS)
         if entry.check not in ("", PAGE):
             yield False
@@ -233,7 +233,9 @@ class Judge:
         starts_tasks = moves or not is_same or not run.has_worked(entry.name)
         if events.is_registry_down and (starts_tasks or run.step.what in FOLLOWS_TAGS):
             yield False
-        if builds & events.lost and starts_tasks:
+        # the node on which a build has worked still has it
+        is_way_back = run.step.what == "rollback" and not (run.has_worked(entry.name) or events.off or run.before.drained)
+        if builds & events.lost and starts_tasks and not is_way_back:
             yield False
         homes = {CONTAINER_NODE} if entry.name == CONTAINER else past.homes
         if homes & events.off or (entry.needs_ssd and not run.commit.ssd - events.off - run.after.drained and (events.off or not is_same)):
@@ -284,7 +286,9 @@ class Judge:
         """Return the builds of which a service must have one after a run."""
         past, found = self._past[entry.name], run.before.objects.get(entry.name)
         if run.step.what == "rollback":
-            has_failed = past.working and not past.is_touched and not run.has_worked(entry.name) and past.applied != past.working
+            # a moved tag is a release with the same entry
+            is_other_release = past.applied != past.working or (found and any(map(fails, found.builds)))
+            has_failed = past.working and not past.is_touched and not run.has_worked(entry.name) and is_other_release
             return past.builds[past.image] if has_failed else past.all_builds or set(self._events.builds[entry.image])
         if run.step.what not in DEPLOYS:
             if found and found.works:
@@ -350,7 +354,7 @@ class Judge:
                 gone = (before.env & run.commit.env(entry)) - after.env
                 demand(not gone, 2, "a variable is gone", f"{name} lacks {sorted(gone)}")
             if before.works and not after.processes:
-                is_bad = entry and run.step.what in DEPLOYS and any(map(crashes, self._builds(run, entry)))
+                is_bad = entry and run.step.what in DEPLOYS and any(map(fails, self._builds(run, entry)))
                 demand(is_bad or run.allows_interruption or self._events.is_registry_down, 2, "the run has stopped a service", name)
         for node, labels in run.before.labels.items():
             demand(labels & run.commit.labels(node) <= run.after.labels[node], 2, "a label of a node is gone", node)

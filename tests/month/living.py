@@ -53,7 +53,7 @@ class Month:
         """Raises Violation."""
         self._commit = self._passed = plot.first
         for image in dict.fromkeys(image_of(name, tag) for name in plot.first.entries for tag in TAGS):
-            self._push(image, is_bad=image.endswith(BAD_TAG))
+            self._push(image, "bad" * image.endswith(BAD_TAG))
         for step in plot.steps:
             self._tell(f"==> {step}")
             if step.what == "revert":
@@ -73,9 +73,9 @@ class Month:
             self._judge.event(step, self._seen)
             self.outcomes.append(Outcome.of(step, 0, self._seen))
 
-    def _push(self, image: str, is_bad: bool) -> None:
+    def _push(self, image: str, flaw: str) -> None:
         builds = self._events.builds.setdefault(image, [])
-        builds.append(f"{image.rpartition('/')[2].replace(':', '-')}-{len(builds) + 1}{'-bad' * is_bad}")
+        builds.append(f"{image.rpartition('/')[2].replace(':', '-')}-{len(builds) + 1}{flaw and '-'}{flaw}")
         self._world.push(image, builds[-1])
 
     def _happens(self, step: Step) -> bool:
@@ -84,7 +84,7 @@ class Month:
         is_service = step.name in self._seen.objects and step.name != CONTAINER
         match step.what:
             case "push" if entry and not events.is_registry_down:
-                self._push(entry.image, is_bad=step.value == "bad")
+                self._push(entry.image, step.value)
             case "drop" if entry and not events.is_registry_down:
                 for build in set(events.builds[entry.image][:-1]) - events.lost:
                     events.lost.add(build)

@@ -28,6 +28,15 @@ def crashes(build: str) -> bool:
     return build.endswith("-bad")
 
 
+def is_deaf(build: str) -> bool:
+    """Return whether a build runs, and listens on no port."""
+    return build.endswith("-deaf")
+
+
+def fails(build: str) -> bool:
+    return crashes(build) or is_deaf(build)
+
+
 @dataclass(frozen=True)
 class Process:
     """A task or a container that runs. `rows` has the lines in each writable mount."""

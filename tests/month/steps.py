@@ -178,7 +178,12 @@ class _Drawing:
         yield self._deploy(name)
 
     def _bad_release(self, name: str) -> Iterator[Step]:
-        yield self._one(Step("tag", name, BAD_TAG), Step("tag", name, BAD_TAG), Step("push", name, "bad"))
+        release = self._one(Step("tag", name, BAD_TAG), Step("tag", name, BAD_TAG), Step("push", name, "bad"))
+        # web has a port, and an image of its own
+        if release.what == "push" and name == "web":
+            yield from (Step("push", name, "deaf"), Step("drop", name))
+        else:
+            yield release
         if self._sometimes():
             yield self._one(Step("mount", name), self._small_edit(self._name()))
         yield self._deploy(name)

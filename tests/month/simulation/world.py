@@ -16,7 +16,7 @@ from fakes.engine import Call, Delays, Json
 from fakes.refusal import Refusal
 
 from month.commits import Command
-from month.seen import FLAGS, MANAGER, NODES, Ended, Seen, read_swarm
+from month.seen import FLAGS, MANAGER, NODES, Ended, Seen, is_deaf, read_swarm
 
 from .clock import BEGIN, CLOCK
 from .machines import Machines
@@ -70,7 +70,7 @@ class Simulation:
     def answer(self, node: str, port: int) -> str | None:
         for service in () if self._nodes[node].is_off else self._swarm.services.values():
             if any(published["PublishedPort"] == port for published in service["Endpoint"].get("Ports") or ()):
-                programs = [program for each in self._nodes.values() for program in each.programs.values()]
+                programs = [program for each in self._nodes.values() for program in each.programs.values() if not is_deaf(program.build)]
                 return next((f"build {program.build}" for program in programs if program.owner == service["Spec"]["Name"]), None)
         return None
 

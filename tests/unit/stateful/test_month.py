@@ -14,9 +14,13 @@ pytestmark = pytest.mark.programs("unshare", "ip")
 TESTS = Path(__file__).resolve().parents[2]
 
 
-@pytest.mark.parametrize("seeds", ["1-3", *(pytest.param(seeds, marks=pytest.mark.slow) for seeds in ("4-45", "46-90"))])
+FOUND_FAULTS = "108 128 134 137 258 359 378"
+"""These seeds found faults that the first 90 miss."""
+
+
+@pytest.mark.parametrize("seeds", ["1-3", *(pytest.param(seeds, marks=pytest.mark.slow) for seeds in ("4-45", "46-90", FOUND_FAULTS))])
 def test_each_month_keeps_the_six_rules(seeds: str) -> None:
-    command = [sys.executable, "-m", "month", seeds]
+    command = [sys.executable, "-m", "month", *seeds.split()]
     done = subprocess.run(command, env={**os.environ, "PYTHONPATH": str(TESTS)}, capture_output=True, text=True, timeout=3600, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 

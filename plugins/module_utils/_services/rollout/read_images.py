@@ -151,33 +151,38 @@ class Images:
         for name in entries.keys() & before.keys() & after.keys():
             if (after[name].values["replicas"] or 0) > (before[name].values["replicas"] or 0):
                 starting.setdefault(name, before[name].values["image"])
-        lost = {name: build for name, image in sorted(starting.items()) if (build := self._lost(image, before.get(name), after[name]))}
+        builds = {name: self._lost(image, before.get(name), after[name], plan.before) for name, image in sorted(starting.items())}
+        lost = {name: build for name, build in builds.items() if build}
         problems, warnings = tests.judge([pull for pull in pulls if pull.service not in lost], after)
         for name, build in lost.items():
             written = self._replaced[name][0] if name in self._replaced else entries[name]
             has_digest = "image" in written.values and not tag_of(written) and not requested.rolls_back
             needs_digest = has_digest or is_database(written, before.get(name), plan.before)
             problem = build.problem(written.where, after[name].document, needs_digest, requested.rolls_back)
-            # Docker also tries the nodes that have the build
-            if build.having and name in before and (_returns(before[name], build, plan.before) or not tests.runs(before[name].id)):
+            if name in before and _may_try(before[name], build, plan.before, tests.runs(before[name].id)):
                 warnings.append(str(problem))
             else:
                 problems.append(problem)
         return problems, warnings
 
-    def _lost(self, image: str, current: Item | None, planned: Item) -> LostBuild | None:
+    def _lost(self, image: str, current: Item | None, planned: Item, found: Services) -> LostBuild | None:
         """Return the build of new tasks if it is lost. One that the swarm has never had is only a wrong name."""
         specs = [current.document.get(key) or {} for key in ("Spec", "PreviousSpec")] if current else []
+        specs.append(found.worked.get(planned.name) or {})
         name = ImageName.parse(image)
         if name.digest and (image in map(image_of, specs) or self._pulls().is_known(image)):
             return self._pulls().lost_build(name, planned.values)
         return None
 
 
-def _returns(service: Item, build: LostBuild, found: Services) -> bool:
-    """Return whether a build is the way back from a failed release. Like a service that is down, that has nothing to lose."""
+def _may_try(service: Item, build: LostBuild, found: Services, runs: bool) -> bool:
+    """Return whether a service has nothing to lose with a lost build. Docker also tries the nodes that have it."""
     worked = image_of(found.worked.get(service.name) or {})
-    return worked == str(build.image) and worked != service.values["image"]
+    is_way_back = worked == str(build.image) and worked != service.values["image"]
+    if runs:
+        return is_way_back and bool(build.having)
+    # Docker keeps few old tasks, so it can have forgotten the node on which the build has worked
+    return is_way_back or bool(build.having)
 
 
 def _with_image(entry: Item, image: ImageName) -> Item:
