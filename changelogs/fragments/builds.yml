@@ -11,6 +11,7 @@ breaking_changes:
     A value of ``keep_env`` lasts until the value in the inventory changes. This applies from the first release that version 3.0.0 deploys.
     Each run lists the values that it keeps.
 minor_changes:
+  - services - ``image`` in the result has the digest that the run has chosen, as it had only in the next run.
   - The playbook ``status`` shows the tags that have moved, and the builds that their registry has deleted.
   - A database that keeps its build is a line of the result, and no warning.
   - The services of a stack that run several builds of one tag are no longer refused.
