@@ -56,9 +56,12 @@ def stacks_of_inventory(run: Run) -> list[str]:
 def keys_of_inventory(run: Run, host: str, variable: str) -> Json | None:
     """Return the part of a dictionary that has its lines in the inventory. None if the run only merges its own.
 
-    It does so if the variable is undefined, if it lacks one of these lines, and if it may not remove.
+    It does so if the variable is undefined or has no value, if it lacks one of these lines, and if it may not remove.
     """
-    given = run.site[host].value(variable) or {}
+    own = run.site[host]
+    if own.raw.get(own.source(variable), {}) is None:
+        return None
+    given = own.value(variable) or {}
     listed = _inventory_value(run, host, variable)
     if listed is None or not _has_keys(given, listed) or run.removal_obstacle:
         return None

@@ -308,6 +308,9 @@ def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str
     Only its plan needs the swarm that the module cluster will create.
     """
     ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()), *(("_site",) if module in ("cluster", "networks", "ingress_network") else ()))
+    if "_role" in options:
+        # only `site` can tell its first run on a host
+        options = {**options, "_role": {name: value for name, value in options["_role"].items() if name != "_first_file"}}
     if "_needs" in options:
         options = {**options, "_needs": {name: value for name, value in options["_needs"].items() if name != "sources"}}
     return module, {name: value for name, value in options.items() if name not in ignored}

@@ -2,18 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Passes the recreation of a container through the rule for data."""
+"""Passes the start and the recreation of a container through the rule for data."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from ..._base.core.item import Item
+from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Json
 from ..local_data.data_change import Change
 from ..local_data.data_rule import risks_of_new_spec
+from ..local_data.database_mounts import Files
 from ..local_data.risks import SOURCE, DataReport, Risk, report
-from ..spec.local_data import DATE, Storage, abandoned
+from ..spec.local_data import CONCURRENT_LABEL, DATE, Storage, abandoned, declares
 from .mounts import ANONYMOUS, all_mounts
 
 
@@ -24,6 +27,22 @@ def judge_recreation(old: Item, new: Item) -> DataReport:
     change = Change(_spec(new.name, old.document), _spec(new.name, new.document), (), tasks, Storage())
     found = report((new.name, _for_container(risk)) for risk in risks_of_new_spec(change)).problems
     return DataReport(tuple(replace(problem, item=new.where) for problem in found), judged=frozenset({new.name}))
+
+
+def second_servers(new: Item, running: Mapping[str, Document]) -> Iterator[Problem]:
+    """Yield the `running` containers whose database a container would open, too, as after a change of its name."""
+    own = Files(_spec(new.name, new.document))
+    place = own.place_of(own.folder) if own.runs_server else ""
+    unshared = [data for data in own.databases if not declares(own.spec, CONCURRENT_LABEL, data)] if place else []
+    for name, document in running.items() if unshared else ():
+        other = Files(_spec(name, document))
+        if name != new.name and other.runs_server and other.place_of(other.folder) == place:
+            yield Problem(
+                new.where,
+                f"it starts a second database server on {unshared[0]}, to which container {name} writes. That can destroy the data",
+                f"Use another volume, or remove {name} with `state: absent`. "
+                f"If the program allows several writers, add the label {CONCURRENT_LABEL}={unshared[0].source}",
+            )
 
 
 def _for_container(risk: Risk) -> Risk:

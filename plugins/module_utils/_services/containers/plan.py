@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from ..._base.core.errors import about
 from ..._base.core.item import Item, grouped, owned
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
-from ..._base.core.table import Json, differences, dig
+from ..._base.core.table import Document, Json, differences, dig
 from ..._networks.attachments.aside import REPLACED, aside, entry_name
 from ..._networks.attachments.model import Container
 from ..._networks.attachments.plan import Attachments, address_fault, ambiguous_name, network_problems
@@ -23,7 +23,7 @@ from ..images.plan import listed_as, pull_step
 from ..spec.dead_ports import why_unbound
 from .boot import boot_steps
 from .conflicts import Needs
-from .data import given_up, judge_recreation
+from .data import given_up, judge_recreation, second_servers
 from .model import CONTAINER
 from .mounts import other_options
 from .ports import ALONE, ENDPOINTS, PREDEFINED, Binding
@@ -50,6 +50,8 @@ class Containers:
     unavailable: Mapping[Binding, str] = field(default_factory=dict)
     others_owned: bool = False
     unit: str | None = None
+    sharing: Mapping[str, Document] = field(default_factory=dict, repr=False)
+    """The other running containers that have a volume or a folder of an entry."""
 
 
 @dataclass(frozen=True)
@@ -119,6 +121,8 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
     starting = [after[step.name] for step in steps if step.action in ("create", "replace", "start") and is_running(after[step.name])]
     problems += _problems_of_new(new, found)
     problems += _conflicts(starting, after, found)
+    running = {**found.sharing, **{name: item.document for name, item in after.items() if is_running(item)}}
+    problems += [problem for item in starting for problem in second_servers(item, running)]
     problems += _availability_problems(requested.availability, steps, after, found)
     images = dict.fromkeys(item.values["image"] for item in new if item.values["image"])
     pulls = [pull_step(image, requested.credentials) for image in images if listed_as(image) not in found.images]

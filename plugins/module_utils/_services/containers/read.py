@@ -13,7 +13,7 @@ from typing import Any
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.item import Item, owned
-from ..._base.core.table import Json
+from ..._base.core.table import Document, Json
 from ..._base.engine.client import Engine
 from ..._base.system.host import Host
 from ..._hosts.daemon.config_file import DEFAULT_FILE, read_settings
@@ -60,8 +60,20 @@ class ContainerReader:
             ports=ports,
             unavailable=_unavailable(entries, items) if self._engine.on_this_host else {},
             others_owned=others_owned,
+            sharing=self._sharing(entries, others),
             unit=_unit() if self._engine.on_this_host else None,
         )
+
+    def _sharing(self, entries: Sequence[Item], others: Sequence[Json]) -> dict[str, Document]:
+        """Read the other running containers that have a volume or a folder of an entry. The list lacks their command."""
+        sources = {mount.get("source") for entry in entries for mount in entry.values.get("mounts") or ()} - {None, ""}
+        found = {}
+        for listed in others:
+            mounted = {mount.get("Name") or mount.get("Source") for mount in listed.get("Mounts") or ()}
+            is_sharing = listed["State"] == "running" and mounted & sources
+            if is_sharing and (document := inspect_object(self._engine, f"/containers/{listed['Id']}/json")):
+                found[container_name(listed)] = read_container(document, self._image(str(document["Image"])), {}, self._host).document
+        return found
 
     def one(self, identity: str, entry: Item) -> Item:
         """Read a container for the comparison with its entry."""

@@ -42,7 +42,8 @@ def changed_passwords(change: Change) -> Iterator[Risk]:
     for credential in ("PASSWORD", "ROOT_PASSWORD"):
         before, after = _setting(old, credential), _setting(new, credential)
         # the images create no database with an empty password
-        if not before.value or not after.variable or (before.form, before.value) == (after.form, after.value):
+        has_password = before.value or before.form == "_FILE"
+        if not has_password or not after.variable or (before.form, before.value) == (after.form, after.value):
             continue
         if after.form != "_FILE" and not has_new_consent:
             yield _risk(after.variable, "TODAYS_DATE")

@@ -26,6 +26,7 @@ CASES = {
     "a tmpfs inside": (WEB, inside(WEB, "tmpfs", "/data/images"), "hides any files"),
     "a tmpfs for temporary files": (WEB, inside(WEB, "tmpfs", "/data/tmp"), ""),
     "a new password": (DB, NEW_PASSWORD, "POSTGRES_PASSWORD gets a new password"),
+    "a password in place of its file": (DB | {"env": {"POSTGRES_PASSWORD_FILE": "/password"}}, NEW_PASSWORD, "gets a new password"),
     "a changed password": (DB, NEW_PASSWORD | {"labels": {"meshwork.swarm.password-changed": "2027-01-08"}}, ""),
     "a minor version": (DB, {"image": "postgres:16.9"}, ""),
     "a major version": (DB, {"image": "postgres:17"}, "is of PostgreSQL 16"),
@@ -40,6 +41,28 @@ def test_a_change(run_module, module, case):
     assert swarm.run(module, **{module: [entry]}) == "silent"
     outcome = swarm.run(module, **{module: [entry | change]})
     assert outcome.startswith("refused" if refusal else "silent") and refusal in outcome and "second-password" not in outcome, outcome
+
+
+RENAMED = DB | {"name": "postgres"}
+
+
+@pytest.mark.parametrize(
+    ("entries", "is_refused"),
+    [
+        ([RENAMED], True),
+        ([DB, RENAMED], True),
+        ([{"name": "db", "state": "absent"}, RENAMED], False),
+        ([RENAMED | mount("other")], False),
+        ([RENAMED | {"command": ["pg_dump"]}], False),
+        ([RENAMED | {"labels": {"meshwork.swarm.concurrent": "db"}}], False),
+        ([DB | {"image": "postgres:16.9"}], False),
+    ],
+)
+def test_no_second_server_starts_on_the_database_of_a_container(run_module, entries, is_refused):
+    swarm = Swarm(run_module)
+    assert swarm.run("containers", containers=[DB]) == "silent"
+    outcome = swarm.run("containers", containers=entries)
+    assert ("a second database server on volume db, to which container db" in outcome) if is_refused else outcome == "silent", outcome
 
 
 @pytest.mark.parametrize("kind", ["volume", "tmpfs"])

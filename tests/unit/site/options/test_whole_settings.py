@@ -79,6 +79,7 @@ def run_with(inventory, others, in_site):
     [
         ({}, {"engine_daemon": {}}, True, None),
         ({"engine_daemon": {}}, {}, True, []),
+        ({"engine_daemon": None}, {}, True, None),
         ({}, {"engine_daemon": {}}, False, None),
         ({}, {"engine_daemon": {"debug": True}}, True, None),
         ({"engine_daemon": {"debug": True}}, {}, False, ["debug"]),
