@@ -15,6 +15,7 @@ breaking_changes:
   - A new password or a new major version of PostgreSQL is refused for a standalone container, as for a service. The same labels accept it.
 bugfixes:
   - containers - a second database server on the files of a running one is refused, as after a change of the container's name.
+    ``site`` also refuses it in a new service.
   - An nginx in front of the files of another service can use ``start-first`` without a label.
   - The return to the last release that worked needs no label if the failed release has added or moved a mount.
   - A new secret and the recreation of a network pass the rule for data with the tasks and the storage, as a deploy does.

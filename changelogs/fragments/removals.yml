@@ -12,6 +12,7 @@ breaking_changes:
     stacks - a deploy that would remove all services of a stack is refused without ``prune``. So is a relative Compose file that exists
     both in the current directory and beside the inventory. Give its full path.
 bugfixes:
+  - A file such as ``host_vars/nod2.yml``, whose name misses that of a host or group by a letter, counts as skipped.
   - >-
     If Ansible skipped a file of the inventory, such as a link without a target, a run removed settings, services of stacks, labels and
     keys of ``daemon.json``. It now removes nothing for a missing line, and fails if something stays.

@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the files of variables that Ansible applies to no host. That is meant so, except for a misspelled group and a broken link."""
+"""Finds the files of variables that Ansible applies to no host. That is meant so, except for a misspelled name and a broken link."""
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -48,6 +48,27 @@ def misspelled_groups(inventory: LoadedInventory, playbook_dir: str) -> Iterator
         for file in _files(entry):
             gap = Gap(os.path.abspath(file), f"no host is in the group {name}. {fix}", limited=_limited_ports(_text(file)))
             yield gap, _names(file) if entry in entries else set(inventory.groups[name].vars)
+
+
+def misspelled_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]]]:
+    """Yield each file whose name is nearly that of a host or group without a file, with the names of its variables."""
+    groups = _groups_with_hosts(inventory).difference(OUR_GROUPS)
+    for kind, known, used in ((GROUP_VARS, inventory.groups, groups), (HOST_VARS, inventory.hosts, inventory.hosts)):
+        entries = [entry for home in _homes(inventory) for entry in _children(home / kind)]
+        lacking = set(used).difference(name for entry in entries for name in (entry.name, entry.stem))
+        for entry in entries:
+            if entry.name in known or entry.stem in known or not (meant := _meant_name(entry.stem, lacking)):
+                continue
+            for file in _files(entry):
+                reason = f"the inventory has no {entry.stem}, and {meant} has no file. Rename it to {meant}."
+                yield Gap(os.path.abspath(file), reason, limited=_limited_ports(_text(file))), _names(file)
+
+
+def _meant_name(typed: str, names: Collection[str]) -> str:
+    """Return the name with a letter more or less, or with two swapped. Another number or letter names another host, as in node3 or db-b."""
+    numbers = re.findall(r"\d+", typed)
+    near = [name for name in names if one_typo(typed, name) and re.findall(r"\d+", name) == numbers]
+    return min((name for name in near if len(name) != len(typed) or sorted(name) == sorted(typed)), default="")
 
 
 def unused_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tuple[str, set[str]]]:

@@ -85,6 +85,9 @@ def test_an_inventory_file_in_utf_16_is_not_skipped() -> None:
         ("group_vars/swarn.yml", NETWORKS, "Rename it to swarm."),
         ("group_vars/Swarm-Manager/main.yml", NETWORKS, "Rename it to swarm_managers."),
         ("team.yml", "swram: {vars: {swarm_published: []}}", "Rename it to swarm."),
+        ("group_vars/al.yml", NETWORKS, "Rename it to all."),
+        ("group_vars/databases.yml", "swarm_labels: {disk: ssd}", "Rename it to database."),
+        ("host_vars/ww1.yml", "swarm_labels: {disk: ssd}", "Rename it to w1."),
     ],
     ids=lambda value: value[:20],
 )
@@ -124,6 +127,7 @@ def test_a_doubtful_file_gets_one_warning(name: str, text: str, words: str, monk
         ("Taskfile.yml", "version: '3'\nvars:\n  TAG: {sh: git describe}"),
         ("onboarding", "Add a line such as this:\n[swarm_workers]\nw9 ansible_host=192.0.2.19"),
         ("hosts.ini.template", "[swarm_workers]\n{% for name in workers %}"),
+        ("host_vars/ww1.yml", "backup_window: night"),
         ("group_vars/warm.yml", "elasticsearch_tier: warm"),
         ("group_vars/swram.yml.bak", NETWORKS),
         ("group_vars/swarm.yml", "swarm_published: []\nswarm_published: []"),
@@ -244,3 +248,9 @@ def test_the_pattern_for_a_script_keeps_ansible_from_running_it() -> None:
     (problem,) = folder_with("deploy.sh", "#!/bin/sh\nexit 1").problems
     (pattern,) = re.findall("add `(.*)` to", problem)
     assert re.search(pattern, "deploy.sh")
+
+
+@pytest.mark.parametrize("host", ["w9", "w11"])
+def test_the_file_of_a_former_host_is_no_gap(host: str) -> None:
+    report = folder_with(f"host_vars/{host}.yml", "swarm_labels: {disk: ssd}")
+    assert (report.problems, report.warnings) == ([], [])

@@ -6,6 +6,7 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import databases_of_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.folders import empty_folders
 from fakes.site import report, run_of
@@ -57,6 +58,27 @@ def test_a_stack_does_not_start_empty_under_a_new_name(tmp_path, old, entry, is_
     run = run_of(hosts(site_host_plan={"_unlisted": unlisted}), common={"swarm_stacks": [{"name": "docs", "files": [str(file)], **entry}]})
     problems = renamed_stacks(run, {"m1": {"stack_services": creating("docs_db")}})
     assert ["stack wiki has the same services and no entry" in text for text in problems] == [True] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("of_container", "of_service", "is_refused"),
+    [
+        ({}, {}, True),
+        ({}, {"placement": {"constraints": ["node.id == n2"]}}, True),
+        ({}, {"placement": {"constraints": ["node.id == n1"]}}, False),
+        ({"state": "absent"}, {}, False),
+        ({"state": "stopped"}, {}, False),
+        ({}, {"mounts": ["other:/var/lib/postgresql/data"]}, False),
+        ({}, {"command": ["pg_dump"]}, False),
+    ],
+)
+def test_a_service_does_not_start_on_the_database_of_a_container(of_container, of_service, is_refused):
+    entry = {"name": "db", "image": "postgres:17", "mounts": ["db:/var/lib/postgresql/data"]}
+    own = hosts()
+    own["w1"]["swarm_containers"] = [entry | of_container]
+    run = run_of(own, common={"swarm_services": [entry | of_service]})
+    problems = databases_of_containers(run, {"m1": {"services": creating("db")}})
+    assert ["to which container db on w1 writes" in text for text in problems] == [True] * is_refused
 
 
 @pytest.mark.parametrize("deploys", [True, False])
