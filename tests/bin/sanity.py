@@ -53,8 +53,12 @@ main.unlink()  # it can be a link to the cache of uv
 main.write_text(PIP_MAIN)
 """
 PIP_MAIN = """\
-import shutil, subprocess, sys
+import pathlib, re, shutil, subprocess, sys
 uv = shutil.which("uv")
+if sys.argv[1] == "install" and "-r" in sys.argv:
+    # ansible-test takes a dependency of pylint from GitHub. Its release is enough, and a mirror of PyPI has that.
+    listed = pathlib.Path(sys.argv[sys.argv.index("-r") + 1])
+    listed.write_text(re.sub("(?m)^dill @ .*", "dill", listed.read_text()))
 if uv and sys.argv[1] == "install":
     arguments = [a for a in sys.argv[2:] if a != "--disable-pip-version-check"]
     # As pip does. Otherwise a SyntaxWarning of the old docutils fails the first run of this test on a new Python.
@@ -134,7 +138,7 @@ def write_home() -> None:
 
     uv_toml = HOME / ".config" / "uv" / "uv.toml"
     uv_toml.parent.mkdir(parents=True, exist_ok=True)
-    uv_toml.write_text("native-tls = true\n", encoding="utf-8")
+    uv_toml.write_text("system-certs = true\n", encoding="utf-8")
 
     cache = HOME / ".ansible" / "test" / "cache"
     cache.mkdir(parents=True, exist_ok=True)
