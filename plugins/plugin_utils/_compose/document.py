@@ -4,6 +4,9 @@
 
 """YAML documents of Compose files: their values with variables replaced, and the places of `!reset` and `!override`."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 import base64
 import re
 from collections import ChainMap

@@ -8,6 +8,9 @@ Source of the rules in this folder: the Compose specification (github.com/compos
 answer is that of `docker compose` (github.com/compose-spec/compose-go) or `docker stack` (github.com/docker/cli).
 """
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=used-before-assignment
+
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping

@@ -4,6 +4,9 @@
 
 """What a deploy means for the edge, before any edge host is read."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 

@@ -4,6 +4,9 @@
 
 """The backends that keep the routes of an edge host working. Only the role `edge` adds or removes a route."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

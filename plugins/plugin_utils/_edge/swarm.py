@@ -4,6 +4,9 @@
 
 """On which nodes a published port leads to which service."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

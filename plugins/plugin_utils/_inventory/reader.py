@@ -4,6 +4,9 @@
 
 """Reads the value of one variable along its spec: evaluates templates, restores what YAML has changed, and expands short forms."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 import datetime
 import posixpath
 import re

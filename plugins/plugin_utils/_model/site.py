@@ -4,6 +4,9 @@
 
 """The inventory as one value: the hosts of the swarm with their variables, and the mistakes that only a look at all hosts shows."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property

@@ -4,6 +4,9 @@
 
 """What a trace returns: hops, and the paths that they form."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from collections.abc import Generator, Iterable
 from dataclasses import dataclass, replace
 from typing import Any

@@ -4,6 +4,9 @@
 
 """The swarm as the page draws it. Only the fields here reach the page: no environment, command, option, or label of a service."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=used-before-assignment
+
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

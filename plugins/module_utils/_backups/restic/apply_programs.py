@@ -4,6 +4,9 @@
 
 """Runs restic, the docker CLI and other programs, with a deadline and without showing credentials."""
 
+# run_command has no deadline, and needs a module.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import json

@@ -4,6 +4,9 @@
 
 """Runs programs on this host, and reads and writes its files."""
 
+# run_command has no deadline, and needs a module.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import errno

@@ -7,6 +7,9 @@
 Unless the node was drained for the backup, Docker starts its tasks before the API answers. A reboot also ends the isolation.
 """
 
+# run_command has no deadline, and needs a module.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import shlex

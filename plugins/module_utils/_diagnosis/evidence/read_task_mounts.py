@@ -4,6 +4,9 @@
 
 """Reads whether a task can use its mounts. It writes nothing, and does not hang with a mount."""
 
+# run_command has no deadline, and needs a module.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import os

@@ -4,6 +4,9 @@
 
 """Finds the tasks of this host, and runs a command in one. It asks no manager, so it also works without a majority."""
 
+# run_command has no deadline, and needs a module.
+# pylint: disable=ansible-bad-function
+
 from __future__ import annotations
 
 import base64

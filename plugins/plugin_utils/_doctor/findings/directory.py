@@ -4,6 +4,9 @@
 
 """The services and containers that exist, by the names and addresses under which a task can ask for them."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -4,6 +4,9 @@
 
 """What one task of the role checks compares: its mode, its baseline and its request."""
 
+# pylint checks for Python 3.13, which evaluates annotations at once.
+# pylint: disable=undefined-variable
+
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
