@@ -61,7 +61,7 @@ def is_overdue(service: Document, tasks: Sequence[Document], clock: float | None
 def is_left_half_done(service: Document, tasks: Sequence[Document]) -> bool:
     """Return whether Docker has paused an update only for tasks that it could not start, and their successors run beside old ones.
 
-    That follows an outage of the registry. Docker never continues such an update by itself.
+    That follows an outage of the registry. Docker never continues such an update automatically.
     """
     if dig(service, ("UpdateStatus", "State")) != "paused":
         return False
