@@ -144,6 +144,9 @@ class Switches(SwarmMachine):
     @rule()
     def a_client_writes(self) -> None:
         self.swarm.write(self.swarm.served().version, wal=f"wal{next(self.numbers)}")
+        # what the client has overwritten itself is no data if only the work folder of an interrupted move still has it
+        logs = [(path.read_text(), "work" in path.relative_to(self.folder).parts) for path in self.folder.rglob("wal")]
+        self.served_words -= {text for text, is_work in logs if is_work} - {text for text, is_work in logs if not is_work}
         written = {self.swarm.served().data}
         for earlier in self.replaced.values():
             if self.current <= earlier:
