@@ -43,6 +43,7 @@
 - name: Find the networks that containers keep without an entry
   meshwork.swarm.attachments:
     _phase: find_kept_attachments
+  # it only plans, so its steps are no change
   check_mode: true
   changed_when: false
   when: __prune_entries.held[inventory_hostname] | default([]) | length > 0

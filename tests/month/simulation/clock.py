@@ -11,7 +11,7 @@ from typing import Any
 
 BEGIN = datetime(2027, 1, 4, tzinfo=UTC).timestamp()
 SHORTEST_SLEEP, LONGEST_SLEEP = 9.0, 20.0
-"""Each look of a wait costs CPU time, so the hosts are slow. They get slower as a run goes on."""
+"""Each look of a wait costs CPU time, so the hosts are slow. They get slower during a run."""
 
 
 class Clock:

@@ -87,7 +87,7 @@ class SwarmLock:
                     return
 
     def take_offer(self, is_needed: Callable[[], bool]) -> None:
-        """Take the place of the runs that only wait, and that this deploy would have to wait for. Raises SwarmError."""
+        """Take the place of the runs that only wait, and that this deploy would wait for. Raises SwarmError."""
         config = self._read()
         if not config or not isinstance(self._holder, Ticket):
             return

@@ -115,7 +115,7 @@ class Images:
         return choices
 
     def _without_lost_build(self, user: TagUser, service: Item | None) -> TagUser:
-        """Forget an earlier build that a node can no longer get, since the run would have to refuse the return to it."""
+        """Forget an earlier build that a node can no longer get, since the run would refuse the return to it."""
         if service is None or user.wants_newest or user.worked in ("", user.deployed):
             return user
         is_lost = self._pulls().lost_build(user.image.with_digest(user.worked), service.values)
