@@ -92,6 +92,7 @@ ON_THEIR_OWN_LABS = (
     ("test_changes.py",),
     ("test_drawn.py",),
     ("test_guard.py",),
+    ("test_flushes.py",),
     ("test_takeover.py",),
     ("test_takeover_firewalld.py",),
     ("test_failed_cutover.py",),

@@ -21,7 +21,7 @@ HOUSE = {
     "_base": ("core", "old_formats", "system", "kernel", "engine", "timers"),
     "_hosts": ("daemon", "settings", "haproxy", "floating_addresses"),
     "_cluster": ("membership", "nodes", "archives"),
-    "_firewall": ("ruleset", "encryption", "rules", "backends", "guard_service", "removal"),
+    "_firewall": ("ruleset", "encryption", "rules", "backends", "docker_copy", "guard_service", "removal"),
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),

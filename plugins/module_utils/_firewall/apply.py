@@ -15,23 +15,25 @@ from .._base.core.commands import Commands
 from .._base.core.context import FirewallContext
 from .._base.core.errors import SwarmError
 from .._base.core.plan import Plan, Problem, Step
+from .._base.core.waiting import look_until
 from .._base.core.work import Reconciliation
 from .._base.kernel.ports import programs
 from .._base.system.host import Host
 from . import apply_rollback
-from .apply_guard_setup import pause_guard, read_guard
+from .apply_guard_setup import guard_at_work, pause_guard, read_guard
 from .backends.apply_firewalld import RELOAD, Firewalld, reload_firewalld
 from .backends.apply_firewalld_nftables import FirewalldOnNftables, uses_nftables
 from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .blocked import Blocked, ClosedPort
+from .docker_copy.read_copy import can_restore
 from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, named_ports, without
 from .read_backend import Active, choose, previous_backends, read_active
 from .read_blocked import read_blocked
-from .read_published_ports import DockerRules, follows_firewalld, loss_message, open_to_all, read_docker_rules, read_losses
+from .read_published_ports import GUARD_SECONDS, DockerRules, follows_firewalld, loss_message, open_to_all, read_docker_rules, read_losses
 from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ANY_SOURCE, ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published
@@ -134,6 +136,10 @@ class FirewallWork(Reconciliation[Observed]):
         # Docker's rules before a reload: rules that are missing afterwards were lost.
         if self._docker is None or self._docker.corrections or self._docker.stale:
             current = self._read_docker()
+            if self._docker is None and current.restorable and can_restore(self._host):
+                # A flush has come just before this run. The guard needs no restart of Docker.
+                with guard_at_work():
+                    current = look_until(self._read_docker, lambda rules: not rules.restorable, GUARD_SECONDS, pause=1.0)
             self._docker = replace(self._docker or current, corrections=current.corrections, stale=current.stale)
         previous = self._previous_backends(read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
@@ -185,13 +191,17 @@ class FirewallWork(Reconciliation[Observed]):
         if not complete.problems:
             has_no_guard = self._options.get("keep_rules") and self._desired.present and not self._systemd and not self._is_encrypted
             warnings = (*docker.warnings, *blocked.warnings(), *([guard.NO_SYSTEMD_WARNING] if has_no_guard else ()))
-            faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found))
+            faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found), *self._closed_by_guard())
             complete = replace(complete, warnings=warnings, faults=faults)
         if self._desired.present or FirewallContext.of(self._options).without_swarm:
             return complete
         from .removal.plan import with_consequences
 
         return with_consequences(complete, found.remaining, docker.published | docker.published_in_ipv6)
+
+    def _closed_by_guard(self) -> Iterator[Problem]:
+        if self._guard is not False and self._docker and self._docker.closed:
+            yield guard.closed_problem(self._docker.closed)
 
     def _unlisted_limits(self, found: Observed) -> list[Published]:
         listed = self._options.get("published")
@@ -269,7 +279,8 @@ class FirewallWork(Reconciliation[Observed]):
         """Check what is known only after the last step. Raises SwarmError if the change has removed rules of Docker."""
         # with start_firewalld, the caller restarts an older Docker in any case
         if self._docker and (self._docker_follows or not self._starts):
-            self._lost = read_losses(self._docker, self._read_docker, self._reloads, found.guard.running)
+            with guard_at_work():
+                self._lost = read_losses(self._docker, self._read_docker, self._reloads, found.guard.running)
         if self._lost:
             raise SwarmError(loss_message(self._lost))
         return {}

@@ -13,8 +13,7 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterator
 from pathlib import Path
 
 from .._base.core.commands import RemoveFile, WriteFile
@@ -23,10 +22,9 @@ from .._base.kernel.netfilter import RulesWatch
 from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
 from .._base.system.port_limits import LIMITS_FILE
-from .backends.apply_iptables import read_families
 from .backends.iptables_chain import SETS
-from .guard_service.apply_guard_bridges import Bridges
 from .guard_service.apply_guard_cleartext import block_cleartext, remove_block
+from .guard_service.apply_guard_docker import DockerGuard
 from .guard_service.apply_guard_encryption import Encryption
 from .guard_service.apply_guard_forwarding import keep_forwarding_filter
 from .guard_service.read_guard_tables import OF_HOST, OF_NETWORK
@@ -46,9 +44,9 @@ FULL_CHECK_SECONDS = 180.0
 ERROR, WARNING, INFO = 3, 4, 6
 """The priorities of the journal (sd-daemon(3))."""
 HINT = f". Pause the guard with `systemctl stop {guard.NAME}`, or turn it off with `systemctl disable --now {guard.NAME}`."
-OWN_WORDS = (b"meshwork", b"policy", b"docker_gwbridge", b"docker0", b"br-")
+OWN_WORDS = (b"meshwork", b"policy", b"DOCKER", b"docker", b"br-")
 """Each of our rules and sets has the first word, in its comment or name. Docker's rule that drops cleartext has the second one.
-Its rules in the table raw name a bridge."""
+Its other rules, and the limits in DOCKER-USER, name one of its chains, tables or bridges."""
 
 
 class Schedule:
@@ -79,9 +77,9 @@ class Schedule:
             self._changed_at = now
         return now - self._changed_at >= SETTLE_SECONDS
 
-    def checked(self, clean: bool, now: float) -> None:
-        """Note a check. Unless it was `clean`, the next one follows soon, with a growing pause."""
-        self._changed_at = None
+    def checked(self, clean: bool, now: float, has_doubts: bool = False) -> None:
+        """Note a check. Unless it was `clean`, the next one follows soon, with a growing pause. After doubts, it follows at once."""
+        self._changed_at = now - SETTLE_SECONDS if has_doubts else None
         self._next = now + (FULL_CHECK_SECONDS if clean else self._pause)
         self._pause = RETRY_SECONDS if clean else min(2 * self._pause, MAX_RETRY_SECONDS)
 
@@ -100,7 +98,7 @@ def try_lock(lock: int, mode: int) -> bool:
     return True
 
 
-def repair(host: Host, encryption: Encryption, bridges: Sequence[Bridges]) -> Iterator[str]:
+def repair(host: Host, encryption: Encryption, docker: DockerGuard) -> Iterator[str]:
     """Restore what is missing, and yield each repair. A failure does not prevent the other repairs. Raises SwarmError at the end."""
     stored = StoredRules(host)
     # Docker's rules come last, and so at the top: our rule for peers would accept their cleartext.
@@ -111,11 +109,7 @@ def repair(host: Host, encryption: Encryption, bridges: Sequence[Bridges]) -> It
                 yield step.description
             except SwarmError as error:
                 stored.errors.append(str(error))
-    for of_family in bridges:
-        try:
-            yield from of_family.keep(stored)
-        except (SwarmError, OSError) as error:
-            stored.errors.append(str(error))
+    yield from docker.keep(stored)
     _copy_limits(host, stored)
     if stored.errors:
         raise SwarmError("; ".join(stored.errors))
@@ -129,14 +123,13 @@ def _copy_limits(host: Host, stored: StoredRules) -> None:
         host.write(WriteFile(LIMITS_FILE, text))
 
 
-def stop(host: Host, encryption: Encryption) -> Iterator[str]:
+def stop(host: Host, encryption: Encryption, docker: DockerGuard) -> Iterator[str]:
     """Remove what only the guard keeps up to date. During a pause, its tables stay, and keep the networks encrypted."""
     stored = StoredRules(host)
     for step in stored.fallback([]):
         host.do(step.call)
         yield step.description
-    for family in stored.saved:
-        Bridges(host, family).release(stored, forgets=not host.exists(guard.WANTED_LINK))
+    docker.release(stored, forgets=not host.exists(guard.WANTED_LINK))
     if not host.exists(guard.WANTED_LINK):
         yield from encryption.release(stored.saved)
         remove_block(host)
@@ -185,7 +178,7 @@ def main() -> None:
     elif not has_tables:
         _log(WARNING, guard.NO_DROP_WARNING)
     encryption = Encryption(host, can_mark)
-    bridges = [Bridges(host, family) for family in read_families(host)]
+    docker = DockerGuard(host)
 
     def block() -> bool:
         is_blocked = _logged(INFO, block_cleartext(host, encryption.encrypted, has_tables))
@@ -195,11 +188,8 @@ def main() -> None:
     _logged(INFO, encryption.mark())
     block()
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
-    stored = StoredRules(host)
-    encryption.remember(stored.saved)
-    for of_family in bridges:
-        with suppress(SwarmError, OSError):
-            of_family.observe(stored)
+    encryption.remember(StoredRules(host).saved)
+    docker.observe()
     _report_ready()
     while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
         encryption.networks.learn()
@@ -213,16 +203,17 @@ def main() -> None:
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             blocked = block()
-            complete = _logged(WARNING, repair(host, encryption, bridges), HINT)
+            complete = _logged(WARNING, repair(host, encryption, docker), HINT)
             _logged(ERROR, encryption.check_tunnels())
             _logged(ERROR, encryption.check_namespaces())
-            is_clean = marked and blocked and complete and not encryption.needs_check
-            schedule.checked(is_clean, time.monotonic())
+            is_clean = marked and blocked and complete and not (encryption.needs_check or docker.needs_check)
+            schedule.checked(is_clean, time.monotonic(), docker.has_doubts)
         elif schedule.is_settling:
             # These tables disturb no script, so they do not wait for one.
             block()
+            docker.observe()
         fcntl.flock(lock, fcntl.LOCK_UN)
-    _logged(WARNING, stop(host, encryption))
+    _logged(WARNING, stop(host, encryption, docker))
 
 
 if __name__ == "__main__":

@@ -9,7 +9,8 @@ from __future__ import annotations
 import fcntl
 import functools
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any
 
@@ -45,6 +46,9 @@ def read_guard(host: Host, requested: bool) -> guard.Guard:
     )
 
 
+_LOCKS: list[int] = []
+
+
 def pause_guard() -> None:
     """Keep the guard from changing rules until this process ends. It checks all rules afterwards. Raises CommandFailed."""
     try:
@@ -55,6 +59,19 @@ def pause_guard() -> None:
     if not look_until(lambda: apply_guard.try_lock(lock, fcntl.LOCK_SH), bool, LOCK_SECONDS):
         raise CommandFailed(f"Timed out after {LOCK_SECONDS:g} s waiting for a repair by {guard.NAME}. See `journalctl -u {guard.NAME}`.")
     os.utime(lock)
+    _LOCKS.append(lock)
+
+
+@contextmanager
+def guard_at_work() -> Iterator[None]:
+    """Suspend the pause for a block that changes no rule. Raises CommandFailed."""
+    is_paused = bool(_LOCKS)
+    for lock in _LOCKS:
+        os.close(lock)
+    _LOCKS.clear()
+    yield
+    if is_paused:
+        pause_guard()
 
 
 class GuardUpdate(Reconciliation[Guard]):

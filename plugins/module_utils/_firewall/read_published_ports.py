@@ -26,6 +26,7 @@ from .._base.kernel.ports import programs
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
+from .docker_copy.read_copy import read_closed, read_lacking
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
@@ -51,6 +52,8 @@ RELOAD_SECONDS = 20.0
 """firewalld reports a reload to Docker, which then restores its rules one by one."""
 SETTLE_SECONDS = 3.0
 """Docker completes a change of its own rules within this time."""
+GUARD_SECONDS = 15.0
+"""The guard restores them within this time, also on an overloaded host."""
 
 
 class Taken(NamedTuple):
@@ -141,6 +144,7 @@ class DockerRules:
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
     the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules for which a restart is not
     the fix, and which are not `missing`. `stale` rules hide those of Docker.
+    The guard cannot restore the missing ones that are `lacking`, and keeps other ports `closed`.
     """
 
     published: Ports = frozenset()
@@ -153,6 +157,13 @@ class DockerRules:
     runs: bool = False
     warnings: tuple[str, ...] = ()
     stale: tuple[docker_rules.PortRule, ...] = ()
+    lacking: tuple[str, ...] = ()
+    closed: tuple[str, ...] = ()
+
+    @property
+    def restorable(self) -> set[str]:
+        """The missing rules that a guard with a copy restores."""
+        return set(self.missing) - {IPSEC, *self.lacking}
 
     @property
     def names(self) -> list[str]:
@@ -166,11 +177,12 @@ def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = (
     Runs one program if iptables is installed, one more if the host has IPv6, one more on nodes of a swarm, and one
     more for each address family in `nftables`. Raises CommandFailed.
     """
-    found, bridge = DockerRules(), find_gwbridge(host)
+    bridge, lacking = find_gwbridge(host), tuple(read_lacking(host))
+    found = DockerRules(missing=lacking)
     if host.has("iptables-save"):
-        found, saved = _read_ipv4(host, bridge, firewalld, bool(nftables)), _read_ipv6(host)
+        found, saved = _read_ipv4(host, bridge, firewalld, bool(nftables), lacking), _read_ipv6(host)
         found = replace(found, published_in_ipv6=parse_published(saved), corrections=found.corrections + _corrections(saved, 6))
-    found = replace(found, runs=_docker_arguments(host, bridge) is not None)
+    found = replace(found, runs=_docker_arguments(host, bridge) is not None, lacking=lacking, closed=tuple(read_closed(host)))
     if found.runs and _has_lost_ipsec(host):
         found = replace(found, missing=(*found.missing, IPSEC))
     if found.runs and nftables:
@@ -210,7 +222,7 @@ def _read_ipv6(host: Host) -> str:
     return host.output(Command(("ip6tables-save",)))
 
 
-def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool) -> DockerRules:
+def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking: Sequence[str]) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host, bridge)
     ruleset = from_iptables(saved)
@@ -221,7 +233,9 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool) -> Dock
         # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
         found = look_until(lambda: _read_again(host, bridge), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
     taken = read_taken(_mesh_services(mesh or ""), found.missing) if writes else []
-    missing = [name for name in found.missing if not any(name in service.closed for service in taken)]
+    # from Engine 29.8 on, Docker also gives up a port whose rule it cannot write
+    taken = [service for service in taken if service.port or service.address or set(service.closed).isdisjoint(lacking)]
+    missing = [name for name in dict.fromkeys((*found.missing, *lacking)) if not any(name in service.closed for service in taken)]
     misdirected = read_misdirected(host, saved, bridge) if writes else Misdirected()
     missing += port_names(misdirected.lost)
     # Rules that a tool saved before the host joined have the jumps, but none for docker_gwbridge.
@@ -369,7 +383,7 @@ def lost_rules(before: DockerRules, after: DockerRules, reloaded: bool) -> list[
 
 
 def read_losses(before: DockerRules, read: Callable[[], DockerRules], reloaded: bool, guarded: bool) -> list[str]:
-    """Return the rules that do not return. The guard restores those of encryption when the module has ended. Raises CommandFailed."""
+    """Return the rules that do not return. Those of encryption are up to the guard alone. Raises CommandFailed."""
     if not (before.forwards or before.names):
         return []
     restored = (ENCRYPTION,) if guarded else ()
@@ -377,7 +391,8 @@ def read_losses(before: DockerRules, read: Callable[[], DockerRules], reloaded: 
     def look() -> list[str]:
         return [name for name in lost_rules(before, read(), reloaded) if name not in restored]
 
-    return look_until(look, lambda lost: not lost, RELOAD_SECONDS if reloaded else SETTLE_SECONDS, pause=1.0)
+    seconds = max(RELOAD_SECONDS if reloaded else SETTLE_SECONDS, GUARD_SECONDS if guarded else 0.0)
+    return look_until(look, lambda lost: not lost, seconds, pause=1.0)
 
 
 def loss_message(lost: Sequence[str]) -> str:

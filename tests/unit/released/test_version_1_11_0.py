@@ -7,15 +7,12 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import PID_FILE
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import apply_guard_bridges
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.read_copy import read_memory
 
 FILES = yaml.safe_load(Path(__file__).with_name("version_1_11_0.yml").read_text())
 
 
-def test_the_bridges_count_as_open_after_a_flush(monkeypatch):
-    monkeypatch.setattr(apply_guard_bridges.socket, "if_nameindex", lambda: [(5, "docker0"), (9, "docker_gwbridge")])
-    monkeypatch.setattr(apply_guard_bridges.nf_tables, "read_rules", lambda _table: {})
-    host = SimpleNamespace(read={**FILES, PID_FILE: "5226"}.get, write=lambda _file: None)
-    flushed = SimpleNamespace(saved={4: ""}, unread=set())
-    assert apply_guard_bridges.Bridges(host, 4).observe(flushed) == ["docker_gwbridge", "docker0"]
+def test_the_policy_and_the_bridges_are_known():
+    memory = read_memory(SimpleNamespace(read=FILES.get), 4)
+    assert (memory.others.drops, sorted(memory.copy.networks)) == (True, ["docker0", "docker_gwbridge"])
+    assert memory.others.chains["FORWARD"] == ["-j DOCKER-USER"]

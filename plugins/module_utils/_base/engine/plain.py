@@ -86,9 +86,9 @@ def _changes(call: Call) -> bool:
     return call.method != "GET" and not isinstance(call, (Question, LockCall))
 
 
-def local_engine() -> closing[PlainEngine]:
+def local_engine(timeout: float = LOCAL_SECONDS) -> closing[PlainEngine]:
     """Return the Engine that belongs to the kernel of this host, for a `with` block. This starts a Docker that is stopped."""
-    return closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, LOCAL_SECONDS)))
+    return closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, timeout)))
 
 
 def reading_engine(params: Mapping[str, Any], changing: Callable[[], Engine] = _no_changes) -> Engine:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import errno
 import socket
 import struct
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -17,7 +17,7 @@ from typing import NamedTuple
 from .netlink import ACKNOWLEDGE, BUFFER, ERROR, HEADER, NESTED, NETFILTER, REQUEST, _address, _attribute, _attributes, _dump, _open
 
 GET_CONNECTION, DELETE_CONNECTION = 0x101, 0x102
-SEEN_REPLY, ASSURED, DESTINATION_NAT = 0x2, 0x4, 0x20
+SEEN_REPLY, ASSURED, SOURCE_NAT, DESTINATION_NAT = 0x2, 0x4, 0x10, 0x20
 MAX_FLOWS = 20000
 SYN_SENT, SYN_RECEIVED, TIME_WAIT = 1, 2, 7
 OPEN_STATES = range(1, 6)
@@ -105,10 +105,8 @@ def completed_flows() -> list[Flow]:
 
 
 def _flows(protocol: int, status: int, mask: int, states: Collection[int | None] = ()) -> list[Flow]:
-    # CTA_STATUS and CTA_STATUS_MASK. Kernels before 5.15 ignore them, and list all entries
-    selector = _attribute(3, status.to_bytes(4, "big")) + _attribute(26, mask.to_bytes(4, "big"))
     flows = []
-    for message in islice(_dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + selector), MAX_FLOWS):
+    for message in islice(_dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + _with_status(status, mask)), MAX_FLOWS):
         values = _attributes(message[4:])
         if int.from_bytes(values[3], "big") & mask != status or (states and _tcp_state(values) not in states):
             continue
@@ -142,6 +140,22 @@ def untranslated_udp(addresses: Collection[str], ports: Collection[int]) -> list
         if destination == receiver and _address(destination) in addresses:
             found.append(Connection(socket.IPPROTO_UDP, False, values[1]))
     return found
+
+
+def unanswered_from(is_source: Callable[[str], object]) -> list[Connection]:
+    """Return the IPv4 flows from certain addresses that have no reply, and whose source no rule has translated. Raises OSError."""
+    found = []
+    for message in _dump(NETFILTER, GET_CONNECTION, bytes([socket.AF_INET, 0, 0, 0]) + _with_status(0, SEEN_REPLY | SOURCE_NAT)):
+        values = _attributes(message[4:])
+        original = _attributes(values[1])
+        if not int.from_bytes(values[3], "big") & (SEEN_REPLY | SOURCE_NAT) and is_source(_address(_attributes(original[1])[1])):
+            found.append(Connection(_attributes(original[2])[1][0], True, values[1]))
+    return found
+
+
+def _with_status(status: int, mask: int) -> bytes:
+    """Return CTA_STATUS and CTA_STATUS_MASK. Kernels before 5.15 ignore them, and list all entries."""
+    return _attribute(3, status.to_bytes(4, "big")) + _attribute(26, mask.to_bytes(4, "big"))
 
 
 def _tcp_state(entry: dict[int, bytes]) -> int | None:

@@ -41,13 +41,23 @@ def writes_rules(host: Host, process: str, family: int = 4) -> bool:
 
 def wants_policy(host: Host, process: str) -> bool:
     """Return whether the settings of a Docker let it set the policy of FORWARD to DROP."""
+    if re.search(r"firewall-backend\W+nftables", _settings(host, process)):
+        return False
     return _is_on(host, process, "ip-forward", default=True) and not _is_on(host, process, "ip-forward-no-drop", default=False)
 
 
 def _is_on(host: Host, process: str, option: str, default: bool) -> bool:
-    settings = f"{host.read(f'/proc/{process}/cmdline')} {host.read(DAEMON_FILE)}"
-    found = re.search(rf'--{option}(?![\w-])=?(\w?)|"{option}"\s*:\s*([tf])', settings)
+    found = re.search(rf'--{option}(?![\w-])=?(\w?)|"{option}"\s*:\s*([tf])', _settings(host, process))
     return (found[1] or found[2] or "t") not in "fF0" if found else default
+
+
+def _settings(host: Host, process: str) -> str:
+    return f"{host.read(f'/proc/{process}/cmdline')} {host.read(DAEMON_FILE)}"
+
+
+def is_started(host: Host) -> bool:
+    """Return whether Docker has completed its start, and has not begun to stop."""
+    return host.run(Command(("systemctl", "is-active", "docker.service"))).output.strip() == "active"
 
 
 def read_unrepaired(host: Host) -> dict[str, list[str]]:

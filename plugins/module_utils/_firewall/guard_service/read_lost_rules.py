@@ -70,26 +70,33 @@ class StoredRules:
         families = read_families(host)
         self.saved = {family: self._read_iptables(family) for family in families}
         self.backends: dict[str, Mapping[int, Layer]] = {}
-        with self._noting_errors():
+        with self.noting_errors():
             self.backends.update(read_backends(host))
 
     @contextmanager
-    def _noting_errors(self) -> Iterator[None]:
+    def noting_errors(self) -> Iterator[None]:
+        """Let the other repairs continue after an error in the block."""
         try:
             yield
-        except SwarmError as error:
+        except (SwarmError, OSError) as error:
             self.errors.append(str(error))
+
+    def unread_tables(self, family: int) -> list[str]:
+        """Return the tables of an address family that iptables-save cannot list."""
+        return [table for number, table in self.unread if number == family]
 
     def _read_iptables(self, family: int) -> str:
         try:
             return self._read_tables(family)
         except CommandFailed:
             texts = []
-        for table in TABLES:
+        for table in (*TABLES, "raw", "nat"):
             try:
                 texts.append(self._read_tables(family, table))
             except CommandFailed as error:
-                self.errors.append(str(error))
+                # a kernel can lack the tables that only Docker needs
+                if table in TABLES:
+                    self.errors.append(str(error))
                 self.unread.add((family, table))
         return "".join(texts)
 
@@ -106,7 +113,7 @@ class StoredRules:
         steps: list[Step] = []
         for family, layer in self.backends.get("iptables", {}).items():
             if layer.entries is not None and layer.peers is not None:
-                with self._noting_errors():
+                with self.noting_errors():
                     steps += self._ipset(family, layer)
                 steps += self._iptables(family, layer)
         if self.backends.get("nftables"):
@@ -131,17 +138,17 @@ class StoredRules:
     def _nftables(self, stored: Mapping[int, Layer]) -> list[Step]:
         steps = []
         script = ""
-        with self._noting_errors():
+        with self.noting_errors():
             if any(layer.entries is not None for layer in stored.values()):
                 repair = repair_nftables(self._list(nftables_table.KEY), stored)
                 steps += _steps(f"restored table {nftables_table.TABLE} from {apply_nftables_boot.RULES_FILE}", repair, ("nft", "-f", "-"))
-        with self._noting_errors():
+        with self.noting_errors():
             script = self._host.read(apply_nftables_boot.OTHER_TABLES_FILE) or ""
         opened: dict[TableKey, set[Jump]] = {}
         for family, table, chain, target in _JUMPS.findall(script):
             opened.setdefault((family, table), set()).add(Jump(chain, target))
         for key, needed in opened.items():
-            with self._noting_errors():
+            with self.noting_errors():
                 steps += self._other_table(key, needed, stored)
         return steps
 

@@ -30,9 +30,11 @@ RUNNING = f"/run/{NAME}/running"
 NO_MARKS = f"/run/{NAME}/no-nf-tables"
 """This file exists if the kernel refuses the table of the guard."""
 SEEN_RULES = {4: f"/run/{NAME}.rules.v4", 6: f"/run/{NAME}.rules.v6"}
-"""The rules of Docker that the guard has seen, by address family. They outlast a pause and an update, but not a boot."""
+"""Docker's rules for encryption that the guard has seen, by address family. They outlast a pause and an update, but not a boot."""
+DOCKER_COPY = {4: f"/run/{NAME}.docker.v4", 6: f"/run/{NAME}.docker.v6"}
+"""The same for all its other rules."""
 SEEN_BRIDGES = {4: f"/run/{NAME}.bridges.v4", 6: f"/run/{NAME}.bridges.v6"}
-"""The same for the rules that close its bridges."""
+"""What the guard of the versions 1.11 and 2.0 has noted in their place."""
 LOCK = "/run/meshwork-swarm-firewall.lock"
 """The module and its rollback share this lock while they change rules. The guard repairs nothing meanwhile."""
 NO_MARKS_WARNING = (
@@ -85,6 +87,12 @@ def hidden_message(network: str) -> str:
     """Return the line of the journal for a network whose namespace the guard does not find."""
     fix = "A container runs on it, but no mounted namespace has its VXLAN interface. If this Engine is new, upgrade meshwork.swarm"
     return unprotected_message([network], f"{fix}. Otherwise, drain this node, and set it active again")
+
+
+def closed_problem(ports: Sequence[str]) -> Problem:
+    """Return why the guard keeps published ports closed."""
+    reason = f"it keeps {', '.join(ports)} closed, because a flush removed the limit that another program had in DOCKER-USER or FORWARD"
+    return Problem(NAME, reason, f"load that rule again. To open it for all clients, run `systemctl restart {NAME}` on this host")
 
 
 def unit_text(python: str) -> str:

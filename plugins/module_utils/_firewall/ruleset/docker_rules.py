@@ -22,12 +22,13 @@ from .walk import translate, walk
 
 USER_CHAIN = "DOCKER-USER"
 PREFIX = "DOCKER"
-PORT_CHAINS = ("DOCKER", "DOCKER-INGRESS")
+INGRESS_CHAIN, FORWARD_CHAIN = "DOCKER-INGRESS", "DOCKER-FORWARD"
+PORT_CHAINS = ("DOCKER", INGRESS_CHAIN)
 ISOLATION_CHAIN = "DOCKER-ISOLATION-STAGE-2"
+OWN_CHAINS = (*PORT_CHAINS, FORWARD_CHAIN, "DOCKER-BRIDGE", "DOCKER-CT", "DOCKER-INTERNAL", "DOCKER-ISOLATION-STAGE-1", ISOLATION_CHAIN)
+"""The chains of iptables whose rules Docker writes, in any Engine. Users give their own chains such names, too."""
 OVERLAY_TABLE = "docker-overlay"
 """The table in which Docker with `firewall-backend: nftables` has the rules of encrypted networks."""
-BRIDGE_CHAIN, DIRECT_ACCESS_CHAIN = "filter-forward-in__", "raw-PREROUTING"
-"""Its chains for the packets to a bridge, whose name follows, and for those to the address of a container."""
 MESH_MAP, TARGET_MAP = ("docker-lb-nat", "nat-publish-port"), ("docker-container-ingress", "published-ports")
 """Its tables and maps with the ports of the routing mesh, in its namespace and in that of a task."""
 BRIDGES = ("docker", "br-")

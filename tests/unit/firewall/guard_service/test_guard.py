@@ -29,6 +29,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_ser
     apply_guard_overlay_table,
     read_networks,
 )
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_docker import DockerGuard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
@@ -59,7 +60,7 @@ def flush(host: Any) -> None:
 
 
 def repaired(host: Any) -> list[str]:
-    lines = list(repair(host, Encryption(host, can_mark=True), ()))
+    lines = list(repair(host, Encryption(host, can_mark=True), DockerGuard(host)))
     assert StoredRules(host).repairs() == []
     return lines
 
@@ -290,7 +291,7 @@ def test_a_stop_of_the_guard_causes_no_cleartext(
     host.nat[4] = saved
     if enabled:
         host.paths.add(guard.WANTED_LINK)
-    list(apply_guard.stop(host, Encryption(host, can_mark=True)))
+    list(apply_guard.stop(host, Encryption(host, can_mark=True), DockerGuard(host)))
     assert bool(tables) == stays
 
 
@@ -356,7 +357,7 @@ def test_an_error_does_not_prevent_the_other_repairs(guarded: Any, failing: list
     run = guarded.run
     guarded.run = lambda command: answer if f"{' '.join(command.argv)}$".startswith(tuple(failing)) else run(command)
     with pytest.raises(SwarmError, match="incompatible"):
-        list(repair(guarded, Encryption(guarded, can_mark=True), ()))
+        list(repair(guarded, Encryption(guarded, can_mark=True), DockerGuard(guarded)))
     saved = {family: tables.save() for family, tables in guarded.tables.items()}
     assert {(family, name) for family in saved for name in ("SWARM", "PUBLISHED") if f"-j MESHWORK-{name}" in saved[family]} == closed
 

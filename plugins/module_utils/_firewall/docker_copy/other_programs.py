@@ -1,0 +1,126 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a flush has taken from other programs in the chain FORWARD, and the rules that stand in for it. Pure.
+
+The guard restores none of their rules. But Docker's rules alone would open a port that they had limited, and the policy DROP alone would
+block what they had accepted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from ..ruleset.docker_rules import OWN_CHAINS
+from ..ruleset.iptables import from_iptables, parse_rule, split_table
+from ..ruleset.packet import Packet
+from ..ruleset.walk import walk
+from .listing import Rules
+from .subjects import Subject, subject_of
+
+BEFORE, AFTER = "FORWARD", "FORWARD after Docker"
+STRANGER = {4: "198.51.99.251", 6: "2001:db9:5eed::fb"}
+"""A client that no rule names. What denies it is a limit, and what denies only certain clients is a ban."""
+ANY_INTERFACE = "any-other"
+
+
+class Others(NamedTuple):
+    """The rules of other programs that forwarded packets meet: the `chains` of the last check, and whether its policy `drops`.
+
+    `limits` are earlier chains whose limits are lost. With `lost_policy`, `accepted` has the matches of their lost ACCEPT rules.
+    """
+
+    chains: Mapping[str, Sequence[str]] = {}
+    drops: bool = False
+    limits: Sequence[Rules] = ()
+    lost_policy: bool = False
+    accepted: Sequence[str] = ()
+
+
+def chains_of_others(table: Rules) -> dict[str, list[str]]:
+    """Return their part of the table filter. BEFORE has what a packet meets before Docker accepts it, also inside of Docker's chains."""
+    forward = table.get("FORWARD", ())
+    first = next((number for number, line in enumerate(forward) if _called(line) in OWN_CHAINS), len(forward))
+    inside = [line for name in OWN_CHAINS for line in table.get(name, ()) if not subject_of(f"filter {name}", line)]
+    chains = {BEFORE: [*forward[:first], *inside], AFTER: [line for line in forward[first:] if _called(line) not in OWN_CHAINS]}
+    waiting = [*chains[BEFORE], *chains[AFTER]]
+    for line in waiting:
+        name = _called(line)
+        if name in table and name not in chains and name not in OWN_CHAINS and not name.startswith("MESHWORK"):
+            chains[name] = list(table[name])
+            waiting += chains[name]  # pylint: disable=modified-iterating-list
+    return chains
+
+
+def filter_table(saved: str) -> dict[str, Sequence[str]]:
+    """Return the lines of each chain of the table filter in the output of iptables-save."""
+    return {name: [line.split(" ", 2)[-1] for line in chain.lines] for name, chain in split_table(saved, "filter").items()}
+
+
+def _called(line: str) -> str:
+    words = line.rsplit(" ", 2)
+    return words[-1] if words[-2:-1] in (["-j"], ["-g"]) else ""
+
+
+def limited(chains: Rules, ports: Iterable[Subject], family: int) -> dict[Subject, set[str]]:
+    """Return the interfaces on which these chains deny a stranger each of the published ports."""
+    text = "\n".join(f"-A {name} {line}" for name, lines in chains.items() if name != AFTER for line in lines)
+    if not re.search(r" -j (DROP|REJECT)", text):
+        return {}
+    declared = "".join(f":{name} {'ACCEPT' if name == BEFORE else '-'} [0:0]\n" for name in chains if name != AFTER)
+    # a stranger is in no set
+    sets = "".join(f"create {name} hash:net\n" for name in re.findall(r"--match-set (\S+) src", text))
+    ruleset = from_iptables(f"*filter\n{declared}{text}\n", sets)
+    interfaces = {ANY_INTERFACE, *re.findall(r"(?<!!) -i (\S+)", text)}
+    found: dict[Subject, set[str]] = {}
+    for port in ports:
+        for interface in interfaces:
+            packet = Packet(
+                port.protocol,
+                int(port.private),
+                STRANGER[family],
+                port.address,
+                interface,
+                port.bridge,
+                to_host=False,
+                original=(port.host, int(port.public)),
+            )
+            if walk(ruleset, packet, ["FORWARD"]).plain.denied:
+                found.setdefault(port, set()).add(interface)
+    return found
+
+
+def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family: int) -> Iterator[tuple[str, str]]:
+    """Yield the name of each port that the `lost` chains had limited and these do not, with a rule that closes it."""
+    before = limited(lost, ports, family) if lost != chains else {}
+    now = limited(chains, before, family)
+    for port, interfaces in before.items():
+        opened = set() if ANY_INTERFACE in now.get(port, ()) else interfaces - now.get(port, set())
+        # a rule for the public interface is how most limits are written, so it also replaces one for all interfaces
+        if port in now and ANY_INTERFACE in opened:
+            continue
+        destination = f"-d {port.host}/{32 if family == 4 else 128} " if port.host else ""
+        for incoming in [""] if ANY_INTERFACE in opened else [f"-i {name} " for name in sorted(opened)]:
+            yield (
+                f"{port.public}/{port.protocol}",
+                f"{destination}{incoming}-p {port.protocol} -m {port.protocol} --dport {port.public} -j DROP",
+            )
+
+
+def accepted_by(chains: Mapping[str, Sequence[str]], bridges: Collection[str]) -> list[str]:
+    """Return the matches of the rules that let other packets pass than those of Docker. A VPN can accept by the mark of an earlier rule."""
+    found = []
+    for line in (line for lines in chains.values() for line in lines if re.search(r"-j (ACCEPT|NFQUEUE|MARK)\b", line)):
+        rule = parse_rule(f"-A FORWARD {line}")
+        # the kernel refuses a rule whose set is gone
+        if rule.value("incoming") not in bridges and rule.value("outgoing") not in bridges and "--match-set" not in line:
+            found.append(line[: line.rfind("-j ")])
+    return list(dict.fromkeys(found))
+
+
+def in_place_of_policy(accepted: Sequence[str], bridges: Iterable[str]) -> list[str]:
+    """Return the rules that drop what the policy has dropped."""
+    return [*(f"-o {bridge} -j DROP" for bridge in sorted(bridges)), *(f"{matches}-j RETURN" for matches in accepted), "-j DROP"]

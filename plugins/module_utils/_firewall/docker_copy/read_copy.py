@@ -1,0 +1,101 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the guard has stored about the rules of Docker, and the rules in the kernel."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from ..._base.core.commands import Command
+from ..._base.core.docker_names import DOCKER_TABLE
+from ..._base.core.errors import SwarmError
+from ..._base.core.table import Document
+from ..._base.engine.plain import LOCAL_SECONDS
+from ..._base.kernel import nf_tables
+from ..._base.system.docker_process import docker_pid
+from ..._base.system.host import Host
+from ..backends.apply_iptables import read_rules
+from ..rules import guard
+from ..ruleset.model import NFT
+from .facts import without_rules
+from .listing import Listing, of_iptables, of_nftables
+from .other_programs import Others, chains_of_others
+from .plan import Copy
+from .read_facts import FactsReader
+from .subjects import subject_of
+
+FAMILIES = {4: "ip", 6: "ip6"}
+_DAMAGED = (SwarmError, ValueError, KeyError, TypeError)
+
+
+class Memory(NamedTuple):
+    """The guard's file for one address family. It has no rules for the bridges and ports that are `lacking`, and keeps others `closed`.
+
+    With `has_limits`, the kernel had our limits of published ports.
+    """
+
+    copy: Copy = Copy()
+    others: Others = Others()
+    lacking: Sequence[str] = ()
+    closed: Sequence[str] = ()
+    has_limits: bool = False
+
+    def text(self) -> str:
+        return json.dumps({**self._asdict(), "copy": self.copy._asdict(), "others": self.others._asdict()})
+
+
+def read_memory(host: Host, family: int) -> Memory:
+    """Return what the guard knows. A file that does not open counts as empty."""
+    with suppress(*_DAMAGED):
+        stored = json.loads(host.read(guard.DOCKER_COPY[family]) or "")
+        return Memory(**{**stored, "copy": Copy(**stored["copy"]), "others": Others(**stored["others"])})
+    with suppress(*_DAMAGED):
+        return _of_version_1_11(json.loads(host.read(guard.SEEN_BRIDGES[family]) or "")["rules"])
+    return Memory()
+
+
+def _of_version_1_11(rules: Document) -> Memory:
+    """That guard noted only the rules that close the bridges, so the policy is all that can return."""
+    table = {name: [line.split(" ", 2)[-1] for line in lines] for name, lines in rules["chains"].items()}
+    return Memory(Copy(networks=dict.fromkeys(rules["closing"], "")), Others(chains_of_others(table), rules["drops"]))
+
+
+def kernel_table(family: int, name: str) -> nf_tables.Table:
+    """Return a table of nftables, for the functions that take only its name."""
+    return nf_tables.Table(nf_tables.IP_FAMILIES[FAMILIES[family]], name, ())
+
+
+def read_listing(host: Host, family: int, copy: Copy, saved: str, unread: Collection[str] = ()) -> Listing:
+    """Return the rules of Docker with the backend that it uses. `saved` is the output of iptables-save. Raises CommandFailed."""
+    if nf_tables.read_rules(kernel_table(family, DOCKER_TABLE)) and host.has("nft"):
+        return of_nftables(host.output(Command(("nft", "--handle", "--stateless", "list", "table", FAMILIES[family], DOCKER_TABLE))))
+    return of_nftables("") if copy.program == NFT else of_iptables(saved, unread)
+
+
+def read_lacking(host: Host) -> list[str]:
+    """Return the bridges and ports that have had no rules since a flush, and that the guard cannot restore. Raises CommandFailed."""
+    lacking: set[str] = set()
+    for family in FAMILIES:
+        memory = read_memory(host, family)
+        if memory.lacking and memory.copy.process == docker_pid(host):
+            # the end of a port without rules changes no rule, so the guard can notice it late
+            listing = read_listing(host, family, memory.copy, read_rules(host, family))
+            subjects = (subject_of(chain, line) for chain, lines in listing.rules.items() for line in lines)
+            facts = FactsReader(host).read(listing.program == NFT, seconds=LOCAL_SECONDS)
+            lacking |= without_rules(facts, filter(None, subjects), family).intersection(memory.lacking)
+    return sorted(lacking)
+
+
+def can_restore(host: Host) -> bool:
+    """Return whether a guard runs that has a copy of the rules of this dockerd."""
+    return host.exists(guard.RUNNING) and read_memory(host, 4).copy.process == docker_pid(host) != ""
+
+
+def read_closed(host: Host) -> list[str]:
+    """Return the ports that the guard keeps closed, because another program has lost its limit."""
+    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed}) if host.exists(guard.RUNNING) else []
