@@ -776,25 +776,27 @@ F60-firewalld-reloaded:
 
 F61-nat-rules-flushed:
   area: firewall
-  inject: on node2 "rules save; iptables -t nat -F"
-  undo: on node2 rules restore
+  inject: on node2 "systemctl stop meshwork-swarm-guard; rules save; iptables -t nat -F"
+  undo: on node2 "rules restore; systemctl start meshwork-swarm-guard"
 
 F61-filter-rules-flushed:
   area: firewall
-  inject: on node3 "rules save; iptables -F"
-  undo: on node3 rules restore
+  inject: on node3 "systemctl stop meshwork-swarm-guard; rules save; iptables -F"
+  undo: on node3 "rules restore; systemctl start meshwork-swarm-guard"
 
 F61-all-rules-replaced:
   area: firewall
   inject: |
-    on node3 "rules save; printf '*%s\nCOMMIT\n' raw mangle nat filter | iptables-restore"
-  undo: on node3 rules restore
+    on node3 "systemctl stop meshwork-swarm-guard; rules save; printf '*%s\nCOMMIT\n' raw mangle nat filter | iptables-restore"
+  undo: on node3 "rules restore; systemctl start meshwork-swarm-guard"
 
 F61-ingress-rule-deleted:
   area: firewall
-  inject: on node2 "rules save; iptables -t nat -F DOCKER-INGRESS"
+  inject: on node2 "systemctl stop meshwork-swarm-guard; rules save; iptables -t nat -F DOCKER-INGRESS"
   # after a restart of Docker, the saved rules have old addresses of containers
-  undo: on node2 'if iptables -t nat -S DOCKER-INGRESS | grep -q DNAT; then rm -f $saved/rules; else rules restore; fi'
+  undo: |
+    on node2 'if iptables -t nat -S DOCKER-INGRESS | grep -q DNAT; then rm -f $saved/rules; else rules restore; fi'
+    on node2 systemctl start meshwork-swarm-guard
 
 F62-two-iptables-backends:
   area: firewall
@@ -1431,8 +1433,12 @@ F63-stale-dnat-rule:
   trace: -e to=node3:9100
   says: [172.18.0.17]
   replaces: agent
-  inject: on node3 'iptables -t nat -I DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
-  undo: on node3 'iptables -t nat -D DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
+  inject: |
+    on node3 systemctl stop meshwork-swarm-guard
+    on node3 'iptables -t nat -I DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
+  undo: |
+    on node3 'iptables -t nat -D DOCKER ! -i docker_gwbridge -p tcp --dport 9100 -j DNAT --to-destination 172.18.0.17:8080'
+    on node3 systemctl start meshwork-swarm-guard
 
 F63-ufw-denies-outgoing-packets:
   area: firewall
@@ -1514,8 +1520,8 @@ F119-engine-with-a-dead-nameserver:
 F61-nat-rules-of-the-only-manager-flushed:
   area: firewall
   mixed: true
-  inject: on node1 iptables -t nat -F
-  undo: on node1 'iptables -t nat -S PREROUTING | grep DOCKER || systemctl restart docker'
+  inject: on node1 'systemctl stop meshwork-swarm-guard; iptables -t nat -F'
+  undo: on node1 'iptables -t nat -S PREROUTING | grep DOCKER || systemctl restart docker; systemctl start meshwork-swarm-guard'
 
 F102-bridge-in-another-zone:
   area: firewall

@@ -24,12 +24,15 @@ exec httpd -f -p 8080 -h /app
 """
 """An application whose database accepts only the first password."""
 FLUSH = """
+[Unit]
+After=meshwork-swarm-guard.service
 [Service]
+ExecStartPre=systemctl stop meshwork-swarm-guard
 ExecStart=/bin/sh -c "while sleep 1; do iptables -t nat -F DOCKER-INGRESS || iptables -t nat -F DOCKER; done"
 [Install]
 WantedBy=multi-user.target
 """
-"""Stands for another program that owns the firewall."""
+"""Stands for another program that owns the firewall, on a host without the guard."""
 UNIT = "/etc/systemd/system/story-flush.service"
 SERVICES: dict[str, dict[str, Any]] = {
     "checked-web": {"publish": [f"{PORT}:8080"], "placement": {"constraints": ["node.role==manager"]}},

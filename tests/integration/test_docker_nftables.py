@@ -154,9 +154,8 @@ def flush(swarm: Swarm) -> None:
     time.sleep(10)
     machines.everywhere(f"nft list table inet {ENGINE_TABLE}")
     silent = [target for target in swarm.targets((MESH, HOST_MODE)) if not swarm.answers(target)]
-    swarm.notes.append(f"before site, these ports did not answer: {', '.join(silent) or 'none'}")
+    assert not silent
     assert not any(map(swarm.answers, swarm.targets(LIMITED)))
-    swarm.play("site.yml", NFTABLES).succeeded()
     swarm.judge("nftables", "nftables")
     machines.everywhere("nft list table ip docker-bridges")
 

@@ -32,8 +32,8 @@ RELEASE = "5358c5bc"
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"
-OPEN, LIMITED = 8081, (8080, 9100)
-PORTS = ["8080:8080", f"{OPEN}:8080", {"target_port": 8080, "published_port": 9100, "mode": "host"}]
+OPEN, IN_HOST_MODE, LIMITED = 8081, 9101, (8080, 9100)
+PORTS = ["8080:8080", f"{OPEN}:8080", *({"target_port": 8080, "published_port": port, "mode": "host"} for port in (9100, IN_HOST_MODE))]
 VARIABLES = {
     "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
     "swarm_networks": [{"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}],
@@ -181,10 +181,14 @@ class Judge:
 
     def _judge(self, name: str, event: str, pings: list[str], lossless: bool) -> None:
         machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
+        outgoing = self._folder / "outgoing"
         with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
+            answers = stack.enter_context(polled(machines, [OPEN, IN_HOST_MODE], timeout=1, interval=0.25))
+            to_outside = f"{ping_commands(machines, 'web')[0].rpartition(' ')[0]} {client_address(machines)} -i 0.1"
+            stack.enter_context(machines.following(machines.manager, to_outside, outgoing))
             for ping, log in zip(pings, logs, strict=True):
                 stack.enter_context(machines.following(machines.manager, f"{ping} -i 0.1 {FULL_SIZE}", log))
-            eventually(lambda: all("icmp_seq" in log.read_text() for log in logs), bool, 30, "the first replies")
+            eventually(lambda: all("icmp_seq" in log.read_text() for log in (*logs, outgoing)), bool, 30, "the first replies")
             on_all_nodes(machines, event)
             ended = time.monotonic()
             time.sleep(WINDOW + 2)
@@ -192,7 +196,15 @@ class Judge:
         lost = sum(max(numbers) - len(numbers) for numbers in replies)
         window = max(map(longest_opening, accepted.values()), default=0)
         esp, clear = capture.count(ESP), capture.count(VXLAN)
-        self._figures.append(f"{name}: {esp} ESP, {clear} cleartext, {lost} pings lost, ports open for {window:.1f} s")
+        returned = sorted(int(number) for number in re.findall(r"icmp_seq=(\d+) ttl", outgoing.read_text()))
+        cut_off = max(later - earlier - 1 for earlier, later in pairwise(returned)) / 10
+        times = f"ports open for {window:.1f} s, dead for {answers.longest:.1f} s, no way out for {cut_off:.1f} s"
+        self._figures.append(f"{name}: {esp} ESP, {clear} cleartext, {lost} pings lost, {times}")
+        for url, requests in answers.requests.items():
+            assert all(is_answered for moment, is_answered in requests if moment > ended + WINDOW), f"{name}: {url}"
+        for node, address in machines.addresses.items():
+            assert client_address(machines) in str(machines.curl(f"http://{address}:{IN_HOST_MODE}/cgi-bin/client")), f"{name}: {node}"
+        machines.shell(machines.manager, f"{to_outside} -c 1 -W 3")
         assert (esp > 0, clear) == (True, 0), name
         assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == [], name
         assert lost == 0 or not lossless, name
@@ -504,14 +516,12 @@ def test_a_neighbor_reaches_no_task_after_a_flush_of_the_table_raw(machines: Mac
     for node in machines.nodes:
         with as_neighbor(machines, node) as addresses:
             url = f"http://{addresses['task']}:8080"
-            machines.shell(node, "iptables-save -t raw >/run/saved && iptables -w -t raw -F")
+            machines.shell(node, f"systemctl stop {GUARD} && iptables -w -t raw -F")
             try:
-                time.sleep(WINDOW)
-                assert not machines.curl(url), node
-                machines.shell(node, f"systemctl stop {GUARD}")
                 assert bool(machines.curl(url)) == has_gateway_modes(machines), node
             finally:
-                machines.shell(node, f"iptables-restore -w </run/saved && systemctl start {GUARD}")
+                machines.shell(node, f"systemctl start {GUARD}")
+            time.sleep(WINDOW)
             assert not machines.curl(url), node
 
 
@@ -535,15 +545,25 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
             figures.append(f"a neighbor of {node} after a flush: open for {max(map(longest_opening, accepted.values()), default=0):.1f} s")
             assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == []
             assert reached(addresses) == before
-            assert "docker_gwbridge" in await_journal(machines, node, "while the rules of Docker are missing")
-            machines.shell(node, f"systemctl stop {GUARD}")
+            await_journal(machines, node, "restored the policy DROP of FORWARD (IPv4)")
+            machines.shell(node, f"systemctl stop {GUARD}; {flush}")
             assert reached(addresses) == set(addresses)
             machines.shell(node, f"systemctl start {GUARD}")
             eventually(lambda addresses=addresses: reached(addresses), before.__eq__, 60, "the same rules after the pause")
-    on_all_nodes(machines, "systemctl restart docker")
-    ping_commands(machines, "web")
-    saved = "iptables-save; ip6tables-save"
-    eventually(lambda: str(machines.everywhere(saved)), lambda rules: "MESHWORK-BRIDGES" not in rules, 60, "the end of the copy")
+
+
+def test_a_port_stays_closed_if_a_flush_removes_the_limit_of_another_program(machines: Machines, ansible: Ansible) -> None:
+    node, url = machines.manager, f"http://{machines.addresses[machines.manager]}:{IN_HOST_MODE}"
+    limit = f"DOCKER-USER ! -s 198.51.100.7 -i eth0 -p tcp -m conntrack --ctorigdstport {IN_HOST_MODE} -j DROP"
+    machines.shell(node, f"iptables -w -I {limit}; sleep {WINDOW}; systemctl restart nftables")
+    await_journal(machines, node, f"it keeps {IN_HOST_MODE}/tcp closed")
+    assert not machines.curl(url)
+    assert f"it keeps {IN_HOST_MODE}/tcp closed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
+    machines.shell(node, f"iptables -w -I {limit}")
+    await_journal(machines, node, "left all ports to the limits of their owners")
+    assert not machines.curl(url)
+    machines.shell(node, f"iptables -w -D {limit}")
+    assert machines.curl(url)
 
 
 def test_events_with_iptables(machines: Machines, judge: Judge) -> None:

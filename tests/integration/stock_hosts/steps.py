@@ -92,15 +92,15 @@ def reload(swarm: Swarm, variables: Json) -> Iterator[str]:
 
 
 def flush(swarm: Swarm, variables: Json) -> Iterator[str]:
-    """The guard closes the ports again, and `site` restarts only the Engines that have lost their rules."""
+    """The guard closes the ports again, and restores the rules of Docker. No run follows."""
     machines = swarm.machines
-    engines = machines.everywhere("cat /run/docker.pid", [node for node, host in FOUNDERS.items() if not host.flushes])
+    processes = "cat /run/docker.pid; docker ps --quiet"
+    before = machines.everywhere(processes)
     administer(machines, {node: f"{host.reload} && iptables -w -I {BAN}" for node, host in FOUNDERS.items() if host.flushes})
     eventually(swarm.judge(variables).open_ports, lambda ports: not ports, 120, "the guard closes the ports")
-    yield from swarm.site(variables)
-    for node, process in machines.everywhere("cat /run/docker.pid", engines).items():
-        if process != engines[node]:
-            yield f"the run restarted Docker on {node}"
+    for node, found in machines.everywhere(processes).items():
+        if found != before[node]:
+            yield f"Docker or a task has restarted on {node}"
 
 
 def join(swarm: Swarm, variables: Json) -> Iterator[str]:
