@@ -181,8 +181,9 @@ options:
     type: bool
   keep_rules:
     description:
-      - Whether the host runs C(meshwork-swarm-guard.service). It keeps encrypted networks encrypted when another program reloads or flushes
-        the firewall. With O(persistent), it also restores the rules of this module within seconds.
+      - Whether the host runs C(meshwork-swarm-guard.service). When another program reloads or flushes the firewall, it keeps
+        encrypted networks encrypted, and restores the rules of Docker within seconds. With O(persistent), it also restores those of this
+        module.
       - If it is not set, the guard stays as it is. O(state=absent) removes it.
     type: bool
     version_added: 1.5.0

@@ -18,6 +18,8 @@ from .._base.core.plan import Problem
 from .._base.system.host import Host
 from .backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy
 from .backends.nftables_table import KEY
+from .docker_copy.read_copy import read_closed
+from .rules import guard
 from .ruleset.nftables_parse import read_ruleset
 
 OWN_FILES: Mapping[str, tuple[str, ...]] = {
@@ -66,8 +68,14 @@ def read_active(host: Host) -> Active:
     return Active(installed, running, host.has("ufw") and enabled is not None, nftables, ours, at_boot, docker)
 
 
-def nftables_hints(host: Host) -> tuple[str, ...]:
-    """Return the doctor's hints about what the enabled nftables.service does when it loads its file."""
+def firewall_hints(host: Host) -> tuple[str, ...]:
+    """Return the doctor's hints about ports that the guard keeps closed, and about nftables.service."""
+    closed = read_closed(host)
+    return (*[str(guard.closed_problem(closed))] * bool(closed), *_nftables_hints(host))
+
+
+def _nftables_hints(host: Host) -> tuple[str, ...]:
+    """Return what the enabled nftables.service does when it loads its file. After a flush, the guard restores the rules of Docker."""
     if not any(map(host.exists, WANTED_LINKS)):
         return ()
     try:
@@ -76,14 +84,14 @@ def nftables_hints(host: Host) -> tuple[str, ...]:
         files = _read_with_includes(host, path)
     except CommandFailed:
         return ()
-    hints = []
-    if reload_flushes:
+    hints, is_guarded = [], host.exists(guard.WANTED_LINK)
+    if reload_flushes and not is_guarded:
         hints.append(
             "nftables.service: its reload flushes the rules of Docker, so published ports fail until Docker restarts. "
             f"Load your rules with `nft -f {path}`, and make that its only ExecReload with `systemctl edit nftables`."
         )
     flushing = [name for name, text in files.items() if re.search(r"^\s*flush ruleset", text, re.MULTILINE)]
-    for name in flushing:
+    for name in () if is_guarded else flushing:
         hints.append(
             f"{name}: `flush ruleset` also removes the rules of Docker, so published ports fail after each reload until Docker "
             "restarts. Replace only your own tables, for example with `add table inet filter; delete table inet filter`."

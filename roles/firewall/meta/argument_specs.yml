@@ -83,7 +83,7 @@ argument_specs:
           - The default is true if a network is encrypted.
         type: bool
       firewall_keep_rules:
-        description: Whether each host runs the guard, which keeps networks encrypted and ports closed after a reload or flush of the firewall.
+        description: Whether each host runs the guard, which restores our rules and those of Docker after a reload or flush of the firewall.
         type: bool
         default: true
         version_added: 1.5.0
@@ -93,6 +93,6 @@ argument_specs:
         default: 60
       firewall_restart_docker:
         description:
-          - Whether to restart Docker, one host at a time, if a reload or flush of the firewall has removed its rules.
+          - Whether to restart Docker, one host at a time, if it has lost rules that the guard cannot restore.
         type: bool
         default: true

@@ -33,6 +33,13 @@ def test_a_change_that_removes_the_rules_of_docker_fails(work):
     assert work.apply_results() == {"lost_docker_rules": ["8081/tcp", "forwarding"]}
 
 
+@pytest.mark.parametrize(("has_copy", "missing"), [(True, ()), (False, ("forwarding",))])
+def test_a_run_right_after_a_flush_lets_the_guard_restore_the_rules(work, monkeypatch, has_copy, missing):
+    monkeypatch.setattr(f"{FirewallWork.__module__}.can_restore", lambda _host: has_copy)
+    work._read_docker = iter([DockerRules(missing=("forwarding",)), SERVING]).__next__
+    assert work.results(work.read())["missing_docker_rules"] == list(missing)
+
+
 def test_a_container_that_stops_meanwhile_is_no_loss(work):
     work._read_docker = iter([SERVING, DockerRules(forwards=True)]).__next__
     reconcile(work, False, Outcome())
@@ -47,5 +54,6 @@ def test_rules_that_return_after_a_reload_are_no_loss():
 @pytest.mark.parametrize(("guarded", "lost"), [(True, []), (False, ["encryption"])])
 def test_only_the_guard_restores_the_encryption(guarded, lost, monkeypatch):
     monkeypatch.setattr(read_published_ports, "RELOAD_SECONDS", 0)
+    monkeypatch.setattr(read_published_ports, "GUARD_SECONDS", 0)
     before = DockerRules(others=("encryption",), forwards=True)
     assert read_published_ports.read_losses(before, lambda: DockerRules(forwards=True), True, guarded) == lost

@@ -204,6 +204,14 @@ def test_rules_that_a_tool_saved_earlier_lack_the_later_ones(node: Any, later: t
     assert read_docker_rules(node, False).missing == missing
 
 
+@pytest.mark.parametrize("name", ["9100/tcp", "bridge br-0123456789ab"])
+def test_what_the_guard_cannot_restore_is_missing(node: Any, monkeypatch: pytest.MonkeyPatch, name: str) -> None:
+    node.nat[4] = OF_ENGINE_29
+    monkeypatch.setattr(read_published_ports, "read_lacking", lambda _host: [name])
+    found = read_docker_rules(node, False)
+    assert (found.missing, found.restorable) == ((name,), set())
+
+
 RENAMED = re.sub("DOCKER(?!-USER)", "MOBY", OF_ENGINE_29)
 
 

@@ -27,7 +27,7 @@ from ..._base.system.host import Host
 from ..._cluster.membership.ports import DATA_PATH_PORT, GOSSIP_PORT
 from ..._cluster.membership.read_files import read_cluster_files
 from ..._cluster.nodes.model import WINDOWS
-from ..._firewall.read_backend import nftables_hints
+from ..._firewall.read_backend import firewall_hints
 from ..._hosts.daemon.read_data_folder import stranded_folder
 from ..._hosts.daemon.read_updates import read_updates
 from ..._hosts.floating_addresses.read import read_floating
@@ -89,7 +89,7 @@ def read_evidence(params: Mapping[str, Any]) -> Shown:
     evidence.update(read_journal(host, evidence["unread"]))
     evidence["settings"] = {**read_settings(host), "left_state": stranded_folder(host, str(evidence["engine"].get("root") or ""))}
     evidence["settings"]["against_forwarding"] = files_against_forwarding(host)
-    evidence["settings"]["nftables_hints"] = list(nftables_hints(host))
+    evidence["settings"]["firewall_hints"] = list(firewall_hints(host))
     evidence["settings"]["lacks_apparmor"] = lacks_apparmor_parser(host)
     evidence["updates"] = asdict(read_updates(host))
     evidence["stacked_labels"] = read_stacked(evidence["containers"])

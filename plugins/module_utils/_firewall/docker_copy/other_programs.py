@@ -110,15 +110,25 @@ def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family
             )
 
 
-def accepted_by(chains: Mapping[str, Sequence[str]], bridges: Collection[str]) -> list[str]:
-    """Return the matches of the rules that let other packets pass than those of Docker. A VPN can accept by the mark of an earlier rule."""
+def accepted_by(chains: Rules, bridges: Collection[str]) -> list[str]:
+    """Return the matches of the rules that let other packets pass than those of Docker."""
     found = []
-    for line in (line for lines in chains.values() for line in lines if re.search(r"-j (ACCEPT|NFQUEUE|MARK)\b", line)):
-        rule = parse_rule(f"-A FORWARD {line}")
+    for matches in dict.fromkeys((*_accepting(chains, BEFORE), *_accepting(chains, AFTER))):
+        rule = parse_rule(f"-A FORWARD {matches}")
         # the kernel refuses a rule whose set is gone
-        if rule.value("incoming") not in bridges and rule.value("outgoing") not in bridges and "--match-set" not in line:
-            found.append(line[: line.rfind("-j ")])
-    return list(dict.fromkeys(found))
+        if rule.value("incoming") not in bridges and rule.value("outgoing") not in bridges and "--match-set" not in matches:
+            found.append(matches)
+    return found
+
+
+def _accepting(chains: Rules, name: str) -> Iterator[str]:
+    """Yield the matches of each accepting rule, or of the jump to one that has none. A VPN can accept by the mark of an earlier rule."""
+    for line in chains.get(name, ()):
+        matches = line[: max(line.rfind("-j "), line.rfind("-g "))]
+        if _called(line) in chains:
+            yield from (inner or matches for inner in _accepting(chains, _called(line)))
+        elif _called(line) == "ACCEPT" or "-j NFQUEUE" in line or (matches and "-j MARK" in line):
+            yield matches
 
 
 def in_place_of_policy(accepted: Sequence[str], bridges: Iterable[str]) -> list[str]:

@@ -49,7 +49,7 @@ def reload_hints(cluster: Cluster) -> Iterator[Note]:
     """Name the files that close the published ports when an update or an administrator loads them again."""
     for host in cluster.active:
         settings = host.evidence.get("settings") or {}
-        for text in settings.get("nftables_hints", ()):
+        for text in settings.get("firewall_hints", ()):
             yield Note(HINT, host.name, "nftables", text.removesuffix("."))
         for path in settings.get("against_forwarding", ()):
             text = "it turns forwarding off, so `sysctl --system` can close the published ports. Remove the parameter from this file"

@@ -593,7 +593,12 @@ def machine(guarded: Guarded) -> Iterator[None]:
 @pytest.mark.usefixtures("machine")
 @pytest.mark.parametrize(
     ("rules", "is_routed"),
-    [("", False), (OF_VPN, True), ("iptables -A FORWARD -i vpn0 -j ACCEPT", False), ("iptables -P FORWARD ACCEPT", True)],
+    [
+        ("", False),
+        (OF_VPN, True),
+        ("iptables -N zone; iptables -A zone -j ACCEPT; iptables -A FORWARD -i vpn0 -j zone", False),
+        ("iptables -P FORWARD ACCEPT", True),
+    ],
     ids=["DROP", "VPN", "another VPN", "ACCEPT"],
 )
 def test_a_flush_does_not_change_what_the_host_routes(guarded: Guarded, rules: str, is_routed: bool) -> None:

@@ -24,6 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard import Schedule, repair
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import WANTED_LINK
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.read_copy import Memory
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import (
     apply_guard_encryption,
     apply_guard_overlay_table,
@@ -34,7 +35,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_ser
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Overlay, OverlayWatch
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_backend import nftables_hints
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_backend import firewall_hints
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules import guard
 
 PUBLISHED = [{"port": "8080-8089", "protocol": "tcp", "sources": ["198.51.100.0/24", "peers"]}]
@@ -137,7 +138,21 @@ def test_a_configuration_that_flushes_or_blocks_later_gets_a_hint(host: Any, opt
     host.programs.add("nft")
     host.paths.add("/etc/systemd/system/sysinit.target.wants/nftables.service")
     host.files["/etc/nftables.conf"] = text
-    assert (len(nftables_hints(host)), planned(host, options).warnings) == (hints, ())
+    assert (len(firewall_hints(host)), planned(host, options).warnings) == (hints, ())
+
+
+def test_a_configuration_that_flushes_needs_no_hint_beside_the_guard(guarded: Any) -> None:
+    guarded.programs.add("nft")
+    guarded.paths.add("/etc/systemd/system/sysinit.target.wants/nftables.service")
+    guarded.files["/etc/nftables.conf"] = "flush ruleset\n"
+    assert firewall_hints(guarded) == ()
+
+
+def test_the_run_and_the_doctor_name_a_port_that_the_guard_keeps_closed(guarded: Any, options: dict[str, Any]) -> None:
+    guarded.files[guard.DOCKER_COPY[4]] = Memory(closed=["5432/tcp"]).text()
+    problem = guard.closed_problem(["5432/tcp"])
+    assert planned(guarded, options).faults == (problem,) and firewall_hints(guarded) == (str(problem),)
+    assert planned(guarded, options, keep_rules=False).faults == ()
 
 
 def test_the_copy_of_the_program_needs_only_the_standard_library(tmp_path: Path) -> None:

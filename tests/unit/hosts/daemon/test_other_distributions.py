@@ -65,7 +65,7 @@ def test_the_warnings_about_nftables_follow_its_unit(tmp_path, monkeypatch):
     host = SimpleNamespace(read=lambda path: Path(path).read_text(), run=lambda _command: Finished(0, unit, ""))
     host.exists = lambda path: path.endswith("nftables.service")
     monkeypatch.setattr(read_backend, "_read_nftables", lambda _host: (("nftables.service",), False, ()))
-    reload, flush, not_loaded = read_backend.nftables_hints(host)
+    reload, flush, not_loaded = read_backend.firewall_hints(host)
     assert f"`nft -f {main}`" in reload
     assert flush.startswith(f"{included}: `flush ruleset`")
     assert f"`nft -f {main}`" in not_loaded
@@ -90,7 +90,7 @@ def test_the_plan_names_a_kernel_without_the_memory_cgroup(files, warns):
 def test_doctor_names_the_files_whose_reload_closes_the_ports():
     hosts = recorded()
     before = find_notes(read_cluster(hosts))
-    hosts["node2"]["settings"].update(nftables_hints=["/etc/nftables.conf: it flushes."], against_forwarding=["/etc/sysctl.conf"])
+    hosts["node2"]["settings"].update(firewall_hints=["/etc/nftables.conf: it flushes."], against_forwarding=["/etc/sysctl.conf"])
     added = [(note.host, note.subject) for note in find_notes(read_cluster(hosts)) if note not in before]
     assert added == [("node2", "nftables"), ("node2", "/etc/sysctl.conf")]
 
