@@ -34,6 +34,7 @@ EXTRA = ("-e", json.dumps(VARIABLES))
 LEGACY = "nft flush ruleset; for p in iptables ip6tables; do update-alternatives --set $p /usr/sbin/$p-legacy; done"
 # Docker sets the policy DROP only if it turns forwarding on
 RESTART = "sysctl -qw net.ipv4.ip_forward=0; systemctl restart docker"
+REPAIRED = "/run/repaired-by-site"
 ASKS_FOR_RUN = "Run the playbook site"
 
 
@@ -106,7 +107,7 @@ class Sequence:
         self.node, self.twin = machines.nodes[:: 1 if seed % 2 else -1]
         self.running: dict[int, str] = {}
         self.flushes: list[tuple[float, float, str]] = []
-        self.runs = 0
+        self.repairs = 0
 
     def flush(self, kind: str, delay: float = 0.0) -> None:
         time.sleep(delay)
@@ -137,13 +138,21 @@ class Sequence:
         journal = f"journalctl --unit {GUARD} --after-cursor '{since}' --output cat"
         if self.await_rest(journal):
             assert during, f"the guard has not restored the rules after: {step}\n{machines.shell(node, journal)}"
-            self.runs += 1
-            self.ansible.playbook("site.yml", *EXTRA, timeout=900).succeeded()
+            self.repair()
             await_containers(machines, self.running, set())
             assert not self.await_rest("true")
         elif step.action != "restart Docker":
             assert machines.shell(node, "cat /run/docker.pid") == engine
             assert set(containers(machines)[node]) >= {name for name in before[node] if not name.startswith(f"port{step.port}")}
+
+    def repair(self) -> None:
+        """Run `site` the first time on this lab. Later, only restart Docker as it does, which saves minutes."""
+        self.repairs += 1
+        if self.machines.shell(self.machines.manager, f"ls {REPAIRED}", check=False):
+            self.machines.shell(self.node, "systemctl restart docker", timeout=300)
+            return
+        assert "restore rules of Docker" in str(self.ansible.playbook("site.yml", *EXTRA, timeout=900).succeeded().planned("firewall"))
+        self.machines.shell(self.machines.manager, f"touch {REPAIRED}")
 
     def await_rest(self, journal: str) -> bool:
         """Wait until the node is like its twin. Returns whether its journal asks for a run instead."""
@@ -173,7 +182,7 @@ def test_a_flush_breaks_nothing(machines: Machines, ansible: Ansible, figures: l
                 sequence.take(step)
     finally:
         sequence.clear()
-    figures.append(f"{seed} on Engine {machines.engine_versions()[0]}, {sequence.runs} runs: {'; '.join(map(str, steps))}")
+    figures.append(f"{seed} on Engine {machines.engine_versions()[0]}, {sequence.repairs} repairs: {'; '.join(map(str, steps))}")
     for moment, answer in answers:
         # The tool itself opens the limited port, and loads rules that lead to earlier containers.
         causes = [kind for began, ended, kind in sequence.flushes if began - 2 < moment < ended + WINDOW]

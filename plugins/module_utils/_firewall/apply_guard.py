@@ -199,7 +199,7 @@ def main() -> None:
             _logged(INFO, encryption.mark())
             continue
         changes = [_modified(path) for path in (guard.LOCK, *encryption.watch.folders)]
-        fingerprint = (watch.fingerprint(), changes, encryption.networks.answer, read_ends())
+        fingerprint = (watch.fingerprint(), changes, encryption.networks.answer, read_ends(), docker.fingerprint())
         if schedule.is_due(fingerprint, time.monotonic()):
             marked = _logged(INFO, encryption.mark())
             blocked = block()

@@ -55,9 +55,9 @@ def _settings(host: Host, process: str) -> str:
     return f"{host.read(f'/proc/{process}/cmdline')} {host.read(DAEMON_FILE)}"
 
 
-def is_started(host: Host) -> bool:
-    """Return whether Docker has completed its start, and has not begun to stop."""
-    return host.run(Command(("systemctl", "is-active", "docker.service"))).output.strip() == "active"
+def docker_state(host: Host) -> str:
+    """Return the state of its unit, such as "activating" until the end of its start."""
+    return host.run(Command(("systemctl", "is-active", "docker.service"))).output.strip()
 
 
 def read_unrepaired(host: Host) -> dict[str, list[str]]:

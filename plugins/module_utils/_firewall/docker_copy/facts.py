@@ -136,7 +136,7 @@ class Judge:
         return Verdict.WANTED if self._is_bound(binding) else Verdict.UNKNOWN
 
     def _of_mesh(self, subject: Subject) -> Verdict:
-        if MESH not in self._owners.values():
+        if MESH not in self._owners.values() and self._facts.is_complete:
             return Verdict.STALE
         if MESH not in self._facts.bindings:
             return Verdict.UNKNOWN

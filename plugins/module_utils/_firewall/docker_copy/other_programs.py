@@ -25,23 +25,32 @@ BEFORE, AFTER = "FORWARD", "FORWARD after Docker"
 STRANGER = {4: "198.51.99.251", 6: "2001:db9:5eed::fb"}
 """A client that no rule names. What denies it is a limit, and what denies only certain clients is a ban."""
 ANY_INTERFACE = "any-other"
+_BAN = re.compile(r"-s \S+ .*-j (DROP|REJECT)")
+
+
+class LostLimit(NamedTuple):
+    """The `chains` before a flush, and the `ports` that they had limited. These stay closed also while Docker restarts."""
+
+    chains: Rules
+    ports: Sequence[Subject] = ()
 
 
 class Others(NamedTuple):
     """The rules of other programs that forwarded packets meet: the `chains` of the last check, and whether its policy `drops`.
 
-    `limits` are earlier chains whose limits are lost. With `lost_policy`, `accepted` has the matches of their lost ACCEPT rules.
+    `limits` are those that they have lost. With `lost_policy`, `accepted` has the matches of their lost ACCEPT rules.
     """
 
     chains: Mapping[str, Sequence[str]] = {}
     drops: bool = False
-    limits: Sequence[Rules] = ()
+    limits: Sequence[LostLimit] = ()
     lost_policy: bool = False
     accepted: Sequence[str] = ()
 
 
 def chains_of_others(table: Rules) -> dict[str, list[str]]:
     """Return their part of the table filter. BEFORE has what a packet meets before Docker accepts it, also inside of Docker's chains."""
+    table = {name: [line for line in lines if not _BAN.match(line)] for name, lines in table.items()}
     forward = table.get("FORWARD", ())
     first = next((number for number, line in enumerate(forward) if _called(line) in OWN_CHAINS), len(forward))
     inside = [line for name in OWN_CHAINS for line in table.get(name, ()) if not subject_of(f"filter {name}", line)]
@@ -93,8 +102,8 @@ def limited(chains: Rules, ports: Iterable[Subject], family: int) -> dict[Subjec
     return found
 
 
-def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family: int) -> Iterator[tuple[str, str]]:
-    """Yield the name of each port that the `lost` chains had limited and these do not, with a rule that closes it."""
+def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family: int) -> Iterator[tuple[Subject, str]]:
+    """Yield each port that the `lost` chains had limited and these do not, with a rule that closes it."""
     before = limited(lost, ports, family) if lost != chains else {}
     now = limited(chains, before, family)
     for port, interfaces in before.items():
@@ -105,7 +114,7 @@ def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family
         destination = f"-d {port.host}/{32 if family == 4 else 128} " if port.host else ""
         for incoming in [""] if ANY_INTERFACE in opened else [f"-i {name} " for name in sorted(opened)]:
             yield (
-                f"{port.public}/{port.protocol}",
+                port,
                 f"{destination}{incoming}-p {port.protocol} -m {port.protocol} --dport {port.public} -j DROP",
             )
 

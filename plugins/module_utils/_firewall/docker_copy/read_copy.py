@@ -24,10 +24,10 @@ from ..rules import guard
 from ..ruleset.model import NFT
 from .facts import without_rules
 from .listing import Listing, of_iptables, of_nftables
-from .other_programs import Others, chains_of_others
+from .other_programs import LostLimit, Others, chains_of_others
 from .plan import Copy
 from .read_facts import FactsReader
-from .subjects import subject_of
+from .subjects import Subject, subject_of
 
 FAMILIES = {4: "ip", 6: "ip6"}
 _DAMAGED = (SwarmError, ValueError, KeyError, TypeError)
@@ -53,7 +53,9 @@ def read_memory(host: Host, family: int) -> Memory:
     """Return what the guard knows. A file that does not open counts as empty."""
     with suppress(*_DAMAGED):
         stored = json.loads(host.read(guard.DOCKER_COPY[family]) or "")
-        return Memory(**{**stored, "copy": Copy(**stored["copy"]), "others": Others(**stored["others"])})
+        others = Others(**stored["others"])
+        limits = [LostLimit(chains, [Subject(*port) for port in ports]) for chains, ports in others.limits]
+        return Memory(**{**stored, "copy": Copy(**stored["copy"]), "others": others._replace(limits=limits)})
     with suppress(*_DAMAGED):
         return _of_version_1_11(json.loads(host.read(guard.SEEN_BRIDGES[family]) or "")["rules"])
     return Memory()

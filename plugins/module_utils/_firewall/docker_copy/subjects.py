@@ -35,6 +35,11 @@ class Subject(NamedTuple):
     private: str = ""
 
     @property
+    def name(self) -> str:
+        """The published port as users write it, or else the bridge."""
+        return f"{self.public}/{self.protocol}" if self.public else self.bridge
+
+    @property
     def is_of_endpoint(self) -> bool:
         """Whether Docker adds and deletes this rule with a container or a port."""
         return bool(self.address or self.protocol)

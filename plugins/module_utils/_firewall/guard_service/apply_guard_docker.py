@@ -7,14 +7,14 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 
 from ..._base.core.commands import Command, RemoveFile, WriteFile
 from ..._base.core.docker_names import DOCKER_TABLE
 from ..._base.core.errors import SwarmError
 from ..._base.kernel import conntrack, host_network, nf_tables
-from ..._base.system.docker_process import docker_pid, is_started, writes_rules
+from ..._base.system.docker_process import docker_pid, docker_state, writes_rules
 from ..._base.system.host import Host
 from ..backends import nftables_table
 from ..backends.apply_iptables import NAME, read_families, read_rules
@@ -46,7 +46,7 @@ class DockerGuard:
         self._host = host
         self._facts = FactsReader(host)
         self._families = [_Family(host, family, clock) for family in read_families(host)]
-        self._started = ""
+        self._started, self._is_starting = "", False
 
     @property
     def has_doubts(self) -> bool:
@@ -61,9 +61,15 @@ class DockerGuard:
     def _process(self) -> str:
         """Return the dockerd that has completed its start. Before that, the kernel can have the rules of the previous one."""
         process = docker_pid(self._host)
-        if process != self._started and is_started(self._host):
+        state = docker_state(self._host) if process not in ("", self._started) else ""
+        self._is_starting = state == "activating"
+        if state == "active":
             self._started = process
         return process if process == self._started else ""
+
+    def fingerprint(self) -> str:
+        """Return a value that changes at the end of a start of Docker, which changes no rule."""
+        return self._process() if self._is_starting else self._started
 
     def observe(self) -> None:
         """Only note the rules after a change, since a flush can come before the next check."""
@@ -86,7 +92,7 @@ class DockerGuard:
         differing = [family for family in changed if facts and family.compare(facts)]
         # Only what differs before and after the facts counts. This reading also shows a second flush, which has removed the limits again.
         again = StoredRules(self._host) if differing else stored
-        acting = differing if differing and is_started(self._host) else []
+        acting = differing if differing and docker_state(self._host) == "active" else []
         lacks_limits = bool(acting and again.repairs())
         for family in self._families:
             with stored.noting_errors():
@@ -107,7 +113,7 @@ class _Family:
         self._host, self.number, self._clock = host, number, clock
         self._memory = self._stored = read_memory(host, number)
         self.copy = self._memory.copy
-        self._stand_ins = StandIns(host, number, self._memory.others)
+        self._stand_ins = StandIns(host, number, self._memory.others, self._memory.closed)
         self._listing: Listing | None = None
         self.compared: Listing | None = None
         self._difference: Difference | None = None
@@ -153,7 +159,7 @@ class _Family:
         """Yield the ports in the chain of the routing mesh."""
         chain = f"nat {INGRESS_CHAIN}"
         subjects = (subject_of(chain, line) for line in self.copy.rules.get(chain, ()))
-        return (f"{subject.public}/{subject.protocol}" for subject in subjects if subject and subject.public)
+        return (subject.name for subject in subjects if subject and subject.public)
 
     def compare(self, facts: Facts) -> bool:
         """Return whether the kernel needs a change."""
@@ -282,14 +288,9 @@ class _Family:
 
 def _describe(subjects: Iterable[Subject]) -> str:
     """Return " for docker0, 8080/tcp", with at most ten names."""
-    named: Mapping[str, None] = dict.fromkeys(sorted(_name(subject) for subject in subjects))
-    names = [name for name in named if name]
+    names = sorted({subject.name for subject in subjects} - {""})
     more = f" and {len(names) - 10} more" if len(names) > 10 else ""
     return f" for {', '.join(names[:10])}{more}" if names else ""
-
-
-def _name(subject: Subject) -> str:
-    return f"{subject.public}/{subject.protocol}" if subject.public else subject.bridge
 
 
 def _forget_flows(restored: Collection[Subject], facts: Facts) -> None:

@@ -17,7 +17,7 @@ from ..backends.apply_iptables import NAME
 from ..backends.apply_iptables_boot import restore_command
 from ..backends.iptables_chain import MARK, PUBLISHED, Chain
 from ..docker_copy.listing import ChainChange
-from ..docker_copy.other_programs import Others, accepted_by, chains_of_others, closing_rules, filter_table, in_place_of_policy
+from ..docker_copy.other_programs import LostLimit, Others, accepted_by, chains_of_others, closing_rules, filter_table, in_place_of_policy
 from ..docker_copy.plan import Copy
 from ..docker_copy.read_copy import kernel_table
 from ..docker_copy.subjects import subject_of
@@ -36,10 +36,9 @@ OLD_CHAIN, OLD_TABLE = "MESHWORK-BRIDGES", f"{DOCKER_TABLE}-meshwork"
 class StandIns:
     """The guard's own rules in one address family. Methods that change something yield a line for the journal."""
 
-    def __init__(self, host: Host, family: int, others: Others) -> None:
+    def __init__(self, host: Host, family: int, others: Others, closed: Sequence[str]) -> None:
         self._host, self._family = host, family
-        self.others = others
-        self.closed: list[str] = []
+        self.others, self.closed = others, closed
 
     def close_ports(self, saved: str, unread: Collection[str], copy: Copy, changes: Sequence[ChainChange], has_loss: bool) -> Iterator[str]:
         """Note the rules of other programs as they are after the `changes`. Without `has_loss`, their owners have changed them."""
@@ -50,19 +49,18 @@ class StandIns:
         before, chains = self.others, chains_of_others(table) if copy.program != NFT else {}
         subjects = (subject_of(f"nat {name}", line) for name in PORT_CHAINS for line in copy.rules.get(f"nat {name}", ()))
         ports = [subject for subject in subjects if subject and subject.public]
+        has_new_loss = has_loss and all(limit.chains != before.chains for limit in before.limits)
         limits, rules = [], {}
-        for lost in (*before.limits, *[before.chains] * (has_loss and before.chains not in before.limits)):
-            closing = {rule: port for port, rule in closing_rules(lost, chains, ports, self._family)}
-            # a Docker that starts has no ports yet
-            if closing or (has_loss and lost != chains):
-                limits.append(lost)
-            rules.update(closing)
+        for lost in (*before.limits, *[LostLimit(before.chains)] * has_new_loss):
+            closing = dict.fromkeys(closing_rules(lost.chains, chains, sorted({*lost.ports, *ports}), self._family))
+            if closing:
+                limits.append(lost._replace(ports=sorted({port for port, _rule in closing})))
+            rules.update({rule: port for port, rule in closing})
         self.others = self._with_policy(before._replace(chains=chains, limits=limits), before, saved, copy, has_loss)
-        self.closed = sorted(set(rules.values()))
+        names = sorted({port.name for port in rules.values()})
+        self.closed = sorted({port.name for port in ports}.intersection(names))
         if "mangle" not in unread and self._write(saved, CLOSED, sorted(rules)):
-            yield (
-                str(guard.closed_problem(self.closed)) if rules else f"left all ports to the limits of their owners ({NAME[self._family]})"
-            )
+            yield str(guard.closed_problem(names)) if names else f"left all ports to the limits of their owners ({NAME[self._family]})"
 
     def _with_policy(self, others: Others, before: Others, saved: str, copy: Copy, has_loss: bool) -> Others:
         forward = split_table(saved, "filter").get("FORWARD")

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterator
 from ..._base.core.commands import Command
 from ..._base.core.docker_names import DOCKER_TABLE
 from ..._base.kernel import nf_tables
-from ..._base.system.docker_process import docker_pid, is_started
+from ..._base.system.docker_process import docker_pid, docker_state
 from ..._base.system.host import Host
 from ..ruleset.docker_rules import OVERLAY_TABLE
 
@@ -32,7 +32,7 @@ class OverlayTable:
         family = nf_tables.family_with_rules(OVERLAY_TABLE) if process else ""
         is_new = bool(family and process != self.process)
         # A Docker that returns to iptables inherits both tables. It removes that of the bridges during its start, and the other later.
-        self.waits = is_new and not is_started(self._host)
+        self.waits = is_new and docker_state(self._host) != "active"
         if is_new and not self.waits and nf_tables.family_with_rules(DOCKER_TABLE):
             self._text = self._host.output(Command(("nft", "--terse", "--stateless", "list", "table", family, OVERLAY_TABLE)))
             self.process, self._name = process, f"{family} {OVERLAY_TABLE}"

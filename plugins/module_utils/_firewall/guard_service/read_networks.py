@@ -12,11 +12,11 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from ..._base.core.commands import Command
 from ..._base.core.docker_names import network_vnis
 from ..._base.core.errors import SwarmError
 from ..._base.core.waiting import look_until
 from ..._base.engine.plain import local_engine
+from ..._base.system.docker_process import docker_state
 from ..._base.system.host import Host
 from ..rules import guard
 from .read_overlays import Overlay, read_overlays
@@ -171,7 +171,7 @@ class Networks:
     def _ask(self, signs: Signs, overlays: Sequence[Overlay]) -> None:
         with suppress(SwarmError):
             # A connection to docker.socket would start a Docker that a user has stopped.
-            state = self._host.run(Command(("systemctl", "is-active", "docker.service"))).output.strip()
+            state = docker_state(self._host)
             networks = read_networks() if state in ("active", "activating", "reloading") else []
             found = {overlay.identity: self.of(overlay) or network_of(overlay, networks) for overlay in overlays}
             self.answer = Answer(signs, networks, {identity: network for identity, network in found.items() if network})

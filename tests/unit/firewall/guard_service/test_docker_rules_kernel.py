@@ -382,6 +382,35 @@ def test_a_port_stays_closed_until_the_limit_of_another_program_is_back(guarded:
     assert "MESHWORK-CLOSED" not in listed() and read_copy.read_closed(guarded) == []
 
 
+def test_such_a_port_stays_closed_while_docker_restarts(guarded: Guarded) -> None:
+    shell(LIMITS["a source"])
+    flush(guarded)
+    guarded.files[PID_FILE] = "8"
+    guarded.unpublish(9100, AGENT)
+    guarded.check()
+    guarded.start()
+    assert guarded.check() == [] and read_copy.read_closed(guarded) == []
+    guarded.publish(9100, AGENT)
+    assert guarded.blocks(IN_HOST_MODE)
+
+
+def test_the_end_of_a_start_of_docker_is_a_change(guarded: Guarded) -> None:
+    guarded.state = "activating"
+    guarded.check()
+    before = guarded.docker.fingerprint()
+    guarded.state = "active"
+    assert guarded.docker.fingerprint() != before
+
+
+def test_a_slow_list_of_the_networks_costs_no_rule(guarded: Guarded, monkeypatch: pytest.MonkeyPatch) -> None:
+    before, facts = rules_of_docker(), guarded.facts()
+    with monkeypatch.context() as patched:
+        patched.setattr(guarded, "facts", lambda: facts._replace(bridges={}, owners={}, is_complete=False))
+        flush(guarded, "iptables -F")
+    guarded.check()
+    assert rules_of_docker() == before
+
+
 def test_a_restart_of_the_guard_opens_such_a_port(guarded: Guarded) -> None:
     shell(LIMITS["a source"])
     flush(guarded)
