@@ -168,6 +168,13 @@ def longest_opening(times: list[float]) -> float:
     return longest
 
 
+def rules_of_docker(machines: Machines) -> dict[str, list[str]]:
+    """Return the sorted rules of each node that name a chain or a bridge of Docker, each with its table."""
+    named = """awk '/^[*]/ { table = $0 } /^-A.*(DOCKER|docker0|docker_gwbridge|br-)/ { print program, table, $0 }' program=$p"""
+    listed = machines.everywhere(f"for p in iptables ip6tables; do $p-save | {named}; done")
+    return {node: sorted(text.splitlines()) for node, text in listed.items()}
+
+
 class Judge:
     """Applies an event to all nodes, while tasks exchange packets and the client tries the ports."""
 
@@ -181,7 +188,7 @@ class Judge:
 
     def _judge(self, name: str, event: str, pings: list[str], lossless: bool) -> None:
         machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
-        outgoing = self._folder / "outgoing"
+        outgoing, before = self._folder / "outgoing", rules_of_docker(machines)
         with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
             answers = stack.enter_context(polled(machines, [OPEN, IN_HOST_MODE], timeout=1, interval=0.25))
             to_outside = f"{ping_commands(machines, 'web')[0].rpartition(' ')[0]} {client_address(machines)} -i 0.1"
@@ -205,6 +212,7 @@ class Judge:
         for node, address in machines.addresses.items():
             assert client_address(machines) in str(machines.curl(f"http://{address}:{IN_HOST_MODE}/cgi-bin/client")), f"{name}: {node}"
         machines.shell(machines.manager, f"{to_outside} -c 1 -W 3")
+        eventually(lambda: rules_of_docker(machines), before.__eq__, 60, f"{name}: the same rules of Docker, each once")
         assert (esp > 0, clear) == (True, 0), name
         assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == [], name
         assert lost == 0 or not lossless, name
@@ -491,7 +499,9 @@ def as_neighbor(machines: Machines, node: str) -> Iterator[dict[str, str]]:
     """Give the client routes to a task and to a container on a local network, and return their addresses."""
     options = "-o com.docker.network.bridge.gateway_mode_ipv4=nat-unprotected" * has_gateway_modes(machines)
     create = f"docker network create --ipv6 --subnet fd18::/64 --subnet 192.168.18.0/24 {options} own"
-    machines.shell(node, f"{create} && docker run -d --name own --network own --ip 192.168.18.2 --ip6 fd18::2 -e DRAIN=0 meshwork-lab:1")
+    ports = "-p 9102:8080 -p 127.0.0.1:9103:8080 -p 9104:53/udp"
+    start = f"docker run -d --name own --network own --ip 192.168.18.2 --ip6 fd18::2 {ports} -e DRAIN=0 meshwork-lab:1"
+    machines.shell(node, f"{create} && {start}")
     endpoints = machines.inspect("network", "docker_gwbridge", node)["Containers"]
     task = machines.inspect("container", machines.containers("web", node)[0], node)["Id"]
     addresses = {"task": endpoints[task]["IPv4Address"].partition("/")[0], "unprotected": "192.168.18.2", "IPv6": "fd18::2"}
@@ -536,7 +546,7 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
 
     for node in machines.nodes:
         with as_neighbor(machines, node) as addresses:
-            before = reached(addresses)
+            before, rules = reached(addresses), rules_of_docker(machines)
             assert before == {"unprotected"} if has_gateway_modes(machines) else "task" not in before
             with knocked(machines, [f"{addresses[name]}:8080" for name in addresses if name not in before], tmp_path) as accepted:
                 machines.shell(node, flush)
@@ -544,7 +554,7 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
                 time.sleep(WINDOW + 2)
             figures.append(f"a neighbor of {node} after a flush: open for {max(map(longest_opening, accepted.values()), default=0):.1f} s")
             assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == []
-            assert reached(addresses) == before
+            assert (reached(addresses), rules_of_docker(machines)) == (before, rules)
             await_journal(machines, node, "restored the policy DROP of FORWARD (IPv4)")
             machines.shell(node, f"systemctl stop {GUARD}; {flush}")
             assert reached(addresses) == set(addresses)
