@@ -100,7 +100,12 @@ def _rules(text: str) -> Counter[str]:
         table = line if line.startswith("*") else table
         if table == "*filter" and line.startswith(":FORWARD DROP"):
             rules[line.partition(" [")[0]] += 1
-        elif line.startswith("-A ") and re.search(r"(?i)docker|172\.1[78]\.|MESHWORK-(CLOSED|POLICY)", line):
+        # The content of DOCKER-USER is its owner's. Before Engine 28.2, Docker ends it with a RETURN, which has no effect.
+        elif (
+            line.startswith("-A ")
+            and line != "-A DOCKER-USER -j RETURN"
+            and re.search(r"(?i)docker|172\.1[78]\.|MESHWORK-(CLOSED|POLICY)", line)
+        ):
             # a task has its ID in the name of its endpoint on docker_gwbridge
             named = re.sub(
                 r"172\.1[78]\.0\.[1-9]\d*", lambda found: re.sub("_.*", "", names.get(found[0], f"{found[0]} (no container)")), line
