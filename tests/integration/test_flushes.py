@@ -183,7 +183,7 @@ def test_a_flush_breaks_nothing(machines: Machines, ansible: Ansible, figures: l
     finally:
         sequence.clear()
     figures.append(f"{seed} on Engine {machines.engine_versions()[0]}, {sequence.repairs} repairs: {'; '.join(map(str, steps))}")
-    for moment, answer in answers:
+    for asked, answered, answer in answers:
         # The tool itself opens the limited port, and loads rules that lead to earlier containers.
-        causes = [kind for began, ended, kind in sequence.flushes if began - 2 < moment < ended + WINDOW]
-        assert causes if f":{LIMITED}/" in answer else OLD_COPY in causes, answer
+        causes = [kind for began, ended, kind in sequence.flushes if began < answered and asked < ended + WINDOW]
+        assert causes if f":{LIMITED}/" in answer else OLD_COPY in causes, (answer, asked, answered, sequence.flushes)

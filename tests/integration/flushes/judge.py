@@ -34,9 +34,9 @@ def _port(url: str) -> int:
 
 
 @contextmanager
-def wrong_answers(machines: Machines, node: str) -> Iterator[list[tuple[float, str]]]:
-    """Ask all ports of a node again and again. The result has each answer of another server, and each of the limited port."""
-    found: list[tuple[float, str]] = []
+def wrong_answers(machines: Machines, node: str) -> Iterator[list[tuple[float, float, str]]]:
+    """Ask all ports again and again. The result has each answer of another server or of the limited port, between two times."""
+    found: list[tuple[float, float, str]] = []
     stopped = threading.Event()
     command = [
         "ip",
@@ -50,7 +50,11 @@ def wrong_answers(machines: Machines, node: str) -> Iterator[list[tuple[float, s
         while not stopped.wait(0.3):
             began = time.monotonic()
             output = subprocess.run(command, capture_output=True, timeout=60, check=False).stdout.decode()
-            found.extend((began, f"{url}: {text}") for url, text in _answers(output).items() if text and not text.endswith(str(_port(url))))
+            found.extend(
+                (began, time.monotonic(), f"{url}: {text}")
+                for url, text in _answers(output).items()
+                if text and not text.endswith(str(_port(url)))
+            )
 
     thread = threading.Thread(target=ask, daemon=True)
     thread.start()

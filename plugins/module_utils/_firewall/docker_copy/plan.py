@@ -72,6 +72,12 @@ class Difference(NamedTuple):
         """Whether something is lost that Docker does not delete with a container or a port."""
         return bool(self.new_chains) or not all(subject.is_of_endpoint for subject in self.lost.values())
 
+    @property
+    def of_bound_ports(self) -> set[Line]:
+        """The differences that Docker's own work cannot cause: it closes the socket of such a port before it deletes the rules."""
+        differing = {**self.lost, **self.stale}
+        return {line for line, subject in differing.items() if subject.private and not line[0].endswith(INGRESS_CHAIN)}
+
 
 def has_rules(listing: Listing) -> bool:
     """Return whether packets reach the chains of Docker."""

@@ -206,18 +206,17 @@ class _Family:
         return self._memory.has_limits and not has_limits and not stored.backends
 
     def _confirmed(self, first: Difference, facts: Facts, holds_ports: bool) -> list[ChainChange]:
-        """Return the changes that are certain. Docker's own work on a port can look like a difference, so that needs two checks."""
+        """Return the changes that are certain. What can be Docker's own work needs two checks."""
         if not (self.compare(facts) and self._difference and self._listing):
             return []
         found, listing = self._difference, self._listing
-        differing = {*found.lost, *found.stale, *found.doubled}.intersection((*first.lost, *first.stale, *first.doubled))
-        # Before Engine 29.8, Docker writes the rules of all ports of a service before anything else shows them.
-        of_mesh = hash(tuple(line for chain, lines in listing.rules.items() if chain.endswith(INGRESS_CHAIN) for line in lines))
-        keys = {line: of_mesh if line in found.stale and line[0].endswith(INGRESS_CHAIN) else None for line in differing}
         is_flush = first.is_flush and found.is_flush
-        chosen = {
-            line for line, key in keys.items() if (line, key) in self.doubts or (key is None and (is_flush or line in self._restored))
-        }
+        differing = {*found.lost, *found.stale, *found.doubled}.intersection((*first.lost, *first.stale, *first.doubled))
+        certain = differing if is_flush else differing.intersection((*self._restored, *found.of_bound_ports))
+        # Before Engine 29.8, Docker writes the rules of all ports of a service before anything else shows them. So it must be done.
+        progress = hash(tuple(line for chain, lines in listing.rules.items() if chain.endswith(INGRESS_CHAIN) for line in lines))
+        keys = {line: progress if line in found.stale and line[0].endswith(INGRESS_CHAIN) else None for line in differing}
+        chosen = {line for line, key in keys.items() if (line, key) in self.doubts or (key is None and line in certain)}
         self.doubts = {(line, key) for line, key in keys.items() if line not in chosen}
         if is_flush or not chosen.isdisjoint(found.lost):
             self._flushed_at = self._clock()
