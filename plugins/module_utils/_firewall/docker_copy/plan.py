@@ -43,13 +43,12 @@ class Copy(NamedTuple):
 class History(NamedTuple):
     """What earlier checks know.
 
-    `published` are rules that Docker wrote for a port. The guard has `removed` and `restored` the others lately.
+    `published` are rules that Docker wrote for a port. The guard has `removed` the others lately.
     `is_after_flush`: another tool has just replaced rules.
     """
 
     published: Collection[Line] = ()
     removed: Collection[Line] = ()
-    restored: Collection[Line] = ()
     is_after_flush: bool = False
 
 
@@ -132,8 +131,8 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     lost, present = found[Verdict.WANTED, False], found[Verdict.WANTED, True]
     is_after_flush = history.is_after_flush or bool(lost)
     unlisted = {line: subject for line, subject in found[Verdict.UNLISTED, True].items() if is_after_flush or line in history.published}
-    # Engine 26 writes a rule of the routing mesh once for each target port
-    doubled = {line for line in present if counts[line] > 1 and (line in history.restored or not line[0].endswith(INGRESS_CHAIN))}
+    # At other times, a rule can be there twice on purpose: Engine 26 writes that of the routing mesh once for each target port.
+    doubled = {line for line in present if counts[line] > 1 and is_after_flush}
     awaited = {*found[Verdict.UNKNOWN, False], *(line for line in history.removed if line not in counts and line not in lost)}
     kept = {*counts, *lost, *awaited}
     rules = {chain: [line for line in lines if (chain, line) in kept] for chain, lines in copy.rules.items()}
@@ -144,9 +143,7 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     networks = {name: network for name, network in copy.networks.items() if name in facts.interfaces or found[Verdict.STALE, True]}
     networks.update({name: bridge.network_id for name, bridge in facts.bridges.items()})
     stale = {**found[Verdict.STALE, True], **unlisted}
-    return Difference(
-        copy._replace(rules=rules, networks=networks), lost, stale, doubled if is_after_flush else (), new_chains, present, awaited
-    )
+    return Difference(copy._replace(rules=rules, networks=networks), lost, stale, doubled, new_chains, present, awaited)
 
 
 def _subject(copy: Copy, chain: str, line: str) -> Subject | None:

@@ -166,7 +166,7 @@ class _Family:
         if self._listing is None:
             return False
         self._removed = {line: moment for line, moment in self._removed.items() if self._clock() - moment < AFTER_FLUSH_SECONDS}
-        found = compare(self.copy, self._listing, facts, History(self._published, self._removed, self._restored, self._is_after_flush))
+        found = compare(self.copy, self._listing, facts, History(self._published, self._removed, self._is_after_flush))
         self._difference, self.compared, self.copy = found, self._listing, found.copy
         self._published.update(dict.fromkeys(line for line, subject in found.present.items() if subject.protocol))
         self._published = dict.fromkeys(list(self._published)[-MAX_PUBLISHED:])

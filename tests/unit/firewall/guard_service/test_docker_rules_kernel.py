@@ -327,6 +327,15 @@ def test_rules_that_docker_or_a_tool_adds_again_are_not_doubled(guarded: Guarded
     assert rules_of_docker() == before
 
 
+def test_a_port_of_the_mesh_that_an_old_copy_has_already_is_not_doubled(guarded: Guarded) -> None:
+    """Engine 26 does not look whether the rule exists."""
+    before = rules_of_docker()
+    flush(guarded, "iptables -t nat -F DOCKER")
+    shell(f"iptables -t nat -I DOCKER-INGRESS -p tcp --dport 8080 -j DNAT --to-destination {MESH}:8080")
+    guarded.check()
+    assert rules_of_docker() == before
+
+
 OWN_RULES = (
     f"-t nat -A DOCKER -p tcp -m tcp --dport 81 -j DNAT --to-destination {WEB}:8080",
     f"-t nat -A POSTROUTING -s 172.18.0.0/16 ! -o {BRIDGE} -j SNAT --to-source {ADDRESS}",
