@@ -15,6 +15,7 @@ from plays.workload_engine import WorkloadEngine
 SWARM = {"swarm_settings": {"default_addr_pool": ["10.200.0.0/16"]}}
 HOST = {"swarm_labels": {"disk": "ssd"}, "engine_daemon": {"insecure-registries": ["registry.lan:5000"]}}
 KEPT = ("ssd", ["registry.lan:5000"])
+QUICK = ("--skip-tags", "engine,host,firewall")
 WEB = {"name": "web", "image": "web:1", "env": "{{ web_env | default(omit) }}"}
 
 
@@ -49,6 +50,35 @@ def test_a_skipped_file_removes_no_label_no_key_and_no_setting() -> None:
         "roles": "keeps label disk on node1",
     }.items():
         assert seen[name].returncode and text in " ".join(seen[name].output.split()), seen[name].output[-2500:]
+
+
+def lose_the_lines_of_networks(stage: Stage) -> dict[str, Any]:
+    Swarm.engine_type = WorkloadEngine
+    networks = [{"name": name, "attachable": True} for name in ("front", "back")]
+    variables = {
+        **SWARM,
+        "swarm_networks": networks,
+        "swarm_containers": [{"name": "agent", "image": "agent:1", "exact": False}],
+        "swarm_attachments": "{{ [{'container': 'agent', 'network': 'front'}] + more | default([]) }}",
+        "attachments_exclusive": True,
+        "swarm_stacks": [{"name": "shop", "files": ["compose.yml"], "prune": True, "keep_previous": False}],
+    }
+    with stage.hosts(workers=()):
+        stage.write("compose.yml", {"services": {"web": {"image": "shop:1", "networks": ["old"]}}, "networks": {"old": {}}})
+        stage.write("private/node1.yml", {"more": [{"container": "agent", "network": "back"}]})
+        (stage.project / "host_vars").mkdir()
+        (stage.project / "host_vars/node1.yml").symlink_to("../private/node1.yml")
+        stage.prepare("site", variables, *QUICK)
+        stage.write("compose.yml", {"services": {"web": {"image": "shop:1"}}})
+        stage.prepare("stack", variables, "-e", json.dumps({"stack": "shop", "stack_options": {"prune": False, "prune_settings": True}}))
+        (stage.project / "private/node1.yml").unlink()
+        return {"site": stage.play("site", variables, *QUICK), "stack": stage.play("stack", variables, "-e", "stack=shop")}
+
+
+def test_a_skipped_file_fails_the_run_that_keeps_an_attachment_or_the_network_of_a_stack() -> None:
+    seen = play_scenario(TREE, lose_the_lines_of_networks)
+    for name, item in (("site", "agent on back"), ("site", "network shop_old"), ("stack", "network shop_old")):
+        assert seen[name].returncode and f"{item}: it has no line" in " ".join(seen[name].output.split()), seen[name].output[-2500:]
 
 
 def use_other_folders(stage: Stage) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from .._base.core.context import split
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
-from .._base.core.plan import Step, planned, returned_effects
+from .._base.core.plan import Step, kept_in_gap, planned, returned_effects
 from .._base.core.read_placeholders import with_current_values
 from .._base.core.table import write
 from .._base.core.work import Module, Outcome
@@ -89,7 +89,7 @@ def plan_entries(entries: Sequence[Mapping[str, Any]], module_of: Callable[[str]
     All modules share one connection to the Engine. The services use the nodes, secrets and configs that were planned before them. Raises
     NoLeader while the managers elect a leader.
     With `prune`, the plan also removes the objects of these stacks whose name is not in `keep`. Its entries for them are in `pruned`.
-    `unasked` has those of the stacks whose entry has no `prune`.
+    `unasked` has those of the stacks whose entry has no `prune`. Such objects of the stacks in `held` stay, and are faults.
     """
     phases: list[Any] = []
     plans = {entry["name"]: plan for entry, plan, _after in plan_each(entries, module_of, engine or engine_of(entries), phases)}
@@ -125,11 +125,14 @@ def plan_each(
         if module == "services":
             options["planned"] = {**(options.get("planned") or {}), **newest}
             options.update(_subnets=subnets, _judged_together=True)
-        pruned = _pruned(engine, module, entry) if entry.get("prune") else {}
+        pruned = _pruned(engine, entry, entry["prune"]) if entry.get("prune") else {}
         if pruned:
             own = [*options[module], *pruned[module]]
             options = {**options, **pruned, module: own}
         plan, after = _plan(module, module_of(module), options, engine, phases)
+        if entry.get("held"):
+            kept = (kept_in_gap(f"{module[:-1]} {each['name']}") for each in _pruned(engine, entry, entry["held"])[module])
+            plan["faults"] = [*plan.get("faults", ()), *map(str, kept)]
         if pruned:
             plan["pruned"] = pruned[module]
             if module == "services" and pruned[module]:
@@ -162,11 +165,11 @@ def _after_plan(engine: Any, name: str, module: str, options: Mapping[str, Any],
     return engine
 
 
-def _pruned(engine: Any, module: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+def _pruned(engine: Any, entry: Mapping[str, Any], stacks: Sequence[str]) -> dict[str, Any]:
     """Return the options that remove what is no longer in the files of stacks."""
     from .read_stacks import read_unlisted
 
-    return read_unlisted(engine, module, entry["prune"], entry["keep"], entry.get("keep_previous") or (), entry.get("unasked"))
+    return read_unlisted(engine, entry["module"], stacks, entry["keep"], entry.get("keep_previous") or (), entry.get("unasked"))
 
 
 def _after_calls(engine: Any, calls: Collection[str]) -> PlannedEngine:

@@ -19,11 +19,16 @@ PREFIX = "stack_"
 
 
 def plan_entries(
-    stacks: Sequence[Stack], pruned: Sequence[str], registries: Sequence[Json] = (), planned: Mapping[str, Any] | None = None
+    stacks: Sequence[Stack],
+    pruned: Sequence[str],
+    registries: Sequence[Json] = (),
+    planned: Mapping[str, Any] | None = None,
+    held: Sequence[str] = (),
 ) -> list[Json]:
     """Return the option `plans` of the module `host_plan` for these stacks. `planned` has the names of objects that earlier plans create.
 
     Objects of the stacks in `pruned` that are no longer in their files are removed: services first, then what they have used.
+    The stacks in `held` have `prune` in a run that may not remove.
     """
     lists: dict[str, list[Json]] = {}
     names: dict[str, list[str]] = {}
@@ -46,9 +51,9 @@ def plan_entries(
     services = _entry("services", {"services": lists["services"], "registries": list(registries), "planned": new})
     entries.append({**services, "prune": list(pruned), "keep": names["services"]})
     entries = [entry for entry in entries if entry["options"][entry["module"]] or entry.get("prune")]
-    if pruned:
+    if pruned or held:
         keep_previous = [stack.name for stack in stacks if stack.keep_previous]
-        pruning = {"prune": list(pruned), "keep_previous": keep_previous}
+        pruning = {"prune": list(pruned), "keep_previous": keep_previous, **({"held": list(held)} if held else {})}
         for kind in ("networks", *CONTENTS):
             removal = _entry(kind, {kind: []}, f"absent_{kind}")
             entries.append({**removal, **pruning, "keep": names[kind]})

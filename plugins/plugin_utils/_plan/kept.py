@@ -35,13 +35,11 @@ def kept_by_site(run: Run) -> list[str]:
 
 
 def _kept_objects(run: Run) -> Iterator[Json]:
-    """Yield the objects that `exclusive`, or `prune` of their stack, covers."""
+    """Yield the objects that `exclusive` covers."""
     own = run.site[run.live_manager or run.host]
-    pruned = {stack["name"] for stack in own.stacks_list if stack.get("prune")}
     kinds = [kind for kind in ("service", "network") if run.selects(f"{kind}s") and own.value(f"{kind}s_exclusive")]
     teams = {"service": own.services_exclusive_team}
     for found in own.result(SITE_HOST_PLAN).get("_unlisted", ()):
         is_covered = found["kind"] in kinds and teams.get(found["kind"]) in (None, found["team"])
-        is_exclusive = is_covered and found["is_ours"] and not found["stack"] and not leaves_to_prune(run)
-        if is_exclusive or found["stack"] in pruned:
+        if is_covered and found["is_ours"] and not found["stack"] and not leaves_to_prune(run):
             yield found

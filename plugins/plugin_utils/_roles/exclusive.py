@@ -24,11 +24,21 @@ def prune_follows(run: Run) -> bool:
     return PRUNE not in run.roles and bool(run.own.swarm_prune_follows)
 
 
-def is_exclusive(run: Run, role: str) -> bool:
-    """Return whether the module of a role removes what its list lacks. The role prune names the services and networks instead."""
+def wants_exclusive(run: Run, role: str) -> bool:
+    """Return whether the module of a role is to remove what its list lacks. The role prune names the services and networks instead."""
     if PRUNE in run.roles:
         return role == "attachments"
-    return bool(run.own.value(f"{role}_exclusive")) and not leaves_to_prune(run) and not run.removal_obstacle
+    return bool(run.own.value(f"{role}_exclusive")) and not leaves_to_prune(run)
+
+
+def is_exclusive(run: Run, role: str) -> bool:
+    """Return whether it may do so, too."""
+    return wants_exclusive(run, role) and not run.removal_obstacle
+
+
+def gap_option(run: Run) -> Json:
+    """Return the option with which a module keeps what it would remove, and reports it as a fault."""
+    return {"_has_gap": True} if run.removal_obstacle else {}
 
 
 def exclusive_options(run: Run, role: str) -> Json:

@@ -73,7 +73,7 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
     `files` replaces the usual reader of the files.
     """
     sources = files or StackFiles(template)
-    stacks, problems, pruned, unasked = [], [], [], {}
+    stacks, problems, pruned, held, unasked = [], [], [], [], {}
     for given in options["stacks"]:
         tally = Tally()
         try:
@@ -90,7 +90,8 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
             pruned.append(stack.name)
         elif entry.get("prune") is not False:
             unasked[stack.name] = {"inactive": [*stack.inactive], "definer": entry[DEFINER]}
-    entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned)
+            held += [stack.name] if entry.get("prune") else []
+    entries = plan_entries(stacks, pruned, options.get("registries") or (), ServicesContext.of(options).planned, held)
     with_common = tuple(_with_common_options(_with_unasked(entry, unasked), options) for entry in entries)
     return StackRequest(tuple(stacks), with_common, tuple(problems))
 

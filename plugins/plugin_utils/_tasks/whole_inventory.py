@@ -29,7 +29,7 @@ from .._runtime.output import in_our_playbook, is_ours, our_roles, recall, remem
 
 READING_ROLES = ("checks", "doctor", "live_manager", "preflight", "report", "trace", "validate", "verify")
 READING_MODULES = ("cluster_info", "_evidence", "_image_references", "_preflight", "_preflight_host", "_probe")
-SILENT = ("exclusive", "merge_labels", "_has_gap")
+SILENT = ("exclusive", "merge_labels")
 """A module does not report what it keeps because of these options. Only a plan with those of the user shows it."""
 INCOMPLETE = "The inventory is incomplete, so a run could remove services or open ports."
 

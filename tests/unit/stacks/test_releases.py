@@ -411,3 +411,15 @@ def test_healthy_service_returns_with_start_first_and_the_leaked_secret_is_named
     last = [call for call in shop.engine.done if call.path.startswith("/services/")][-1]
     assert (last.body["Name"], last.body["UpdateConfig"]["Order"]) == ("shop_web", "start-first") and "rollback" not in last.query
     assert shop.tags() == {"shop_web": "1", "shop_api": "1"}
+
+
+@pytest.mark.parametrize(("entry", "kept"), [({"prune": True}, ["network shop_back", "config shop_conf"]), ({}, [])])
+def test_a_run_with_a_gap_fails_for_the_objects_that_prune_would_remove(shop: Shop, entry: Json, kept: list[str]) -> None:
+    shop.use("configs", "one")
+    shop.compose["services"]["web"]["networks"], shop.compose["networks"] = ["back"], {"back": {}}
+    shop.deploy()
+    shop.compose, shop.entry = {"services": {"web": WEB}}, {"prune_settings": True}
+    shop.deploy()
+    shop.entry, shop.options = {**entry, "keep_previous": False}, {"_has_gap": True}
+    plan = shop.plan()
+    assert (plan.changes, [fault.partition(":")[0] for fault in plan.faults]) == ((), kept)

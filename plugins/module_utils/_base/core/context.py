@@ -31,6 +31,7 @@ class Context:
     bridges: Values | None = None  # what a new bridge must not cover
     declared: Sequence[str] = ()  # the objects of other roles, which `exclusive` keeps
     unlisted: Sequence[str] = ()  # the kinds in which a plan looks for objects without an entry
+    has_gap: bool = False  # Ansible has skipped a file of the inventory, so the run may not remove
     requires_answer: bool = False  # a published port that is dead fails the run
     returns_effects: bool = False  # as a plan does
     registries: Sequence[Values] = field(default=(), repr=False)  # to ask for the builds of services that the module does not define
@@ -55,7 +56,7 @@ class ContainersContext(Context):
 
 @dataclass(frozen=True)
 class ServicesContext(Context):
-    """For the modules `services` and `stacks`. Only `stacks` has the last five fields."""
+    """For the modules `services` and `stacks`. Only `stacks` has the last four fields."""
 
     progress: Values | None = None
     listeners: Sequence[dict[str, Any]] = ()  # the ports in use on each host
@@ -85,7 +86,6 @@ class ServicesContext(Context):
     planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
     host_addresses: Values = field(default_factory=dict)
     inventory_stacks: Sequence[str] = ()  # those with the files of their entry in the inventory
-    has_gap: bool = False  # Ansible has skipped a file of the inventory, so the run may not remove
 
 
 @dataclass(frozen=True)

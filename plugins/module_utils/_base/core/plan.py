@@ -101,6 +101,14 @@ class Problem:
         return about(self.item, f"{sentence(self.reason, capital=False)} {sentence(self.fix)}")
 
 
+MEND_INVENTORY = "Ansible has skipped a file of the inventory, which can have these lines. Correct the file that the warning names"
+
+
+def kept_in_gap(item: str) -> Problem:
+    """Return the fault for an object that stays only because the run may not remove."""
+    return Problem(item, "it has no line, and the run keeps it", MEND_INVENTORY)
+
+
 def empty_exclusive_list(kind: str, kept: Sequence[Any], removed: Sequence[str]) -> tuple[Problem, ...]:
     """Return a problem if `exclusive` would remove everything: a mistyped variable gives an empty list, too.
 

@@ -43,6 +43,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
     def __init__(self, module: Any) -> None:
         self.requested = parse_attachments(module.params["attachments"])
         self._exclusive = bool(module.params["exclusive"])
+        self._has_gap = NetworksContext.of(module.params).has_gap
         self._move: Mapping[str, Any] = NetworksContext.of(module.params).move or {}
         self._former: Mapping[str, Container] = {}
         self.engine = connect(module.params)
@@ -71,7 +72,7 @@ class AttachmentsWork(Reconciliation[Attachments]):
         return {container.name: container for container in containers}
 
     def plan(self, found: Attachments) -> Plan[Attachments]:
-        return plan_attachments(self.requested, self._exclusive, found)
+        return plan_attachments(self.requested, self._exclusive, found, self._has_gap)
 
     def apply(self, step: Step) -> None:
         """Apply one step. Raises SwarmError. If a container cannot be connected again, it gets its previous connection back."""

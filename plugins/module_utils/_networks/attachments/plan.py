@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Any
 
 from ..._base.core.item import Item, grouped
-from ..._base.core.plan import Call, Plan, Problem, Step
+from ..._base.core.plan import Call, Plan, Problem, Step, kept_in_gap
 from ..._base.core.table import Json, differences, write
 from ..definitions.model import SHORT_ID
 from ..definitions.traits import Traits
@@ -66,7 +66,9 @@ class Connect(Call):
     network: str = ""
 
 
-def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, current: Attachments) -> Plan[Attachments]:
+def plan_attachments(
+    requested: Sequence[RequestedAttachment], exclusive: bool, current: Attachments, has_gap: bool = False
+) -> Plan[Attachments]:
     """First disconnect containers, so that their addresses are free. Then connect containers, and start those that failed to start.
 
     A container that must be connected again is disconnected just before that. So a failure does not affect the other containers. If another
@@ -102,11 +104,12 @@ def plan_attachments(requested: Sequence[RequestedAttachment], exclusive: bool, 
         step = _connect_or_restore_step(container, current.former.get(name, container), network, item, current)
         connects.append(step)
         after[name] = _with(after[name], network, step.call.body["EndpointConfig"])
-    if exclusive:
+    kept = tuple(kept_in_gap(step.item) for step in _unlisted(requested, current, dict(after))) if exclusive and has_gap else ()
+    if exclusive and not has_gap:
         disconnects += _unlisted(requested, current, after)
     starts = [_start_step(container) for container in current.containers.values() if _must_start(container)]
     after = {name: _started(container) if _must_start(container) else container for name, container in after.items()}
-    return Plan(current, replace(current, containers=after), (*disconnects, *connects, *starts), tuple(problems))
+    return Plan(current, replace(current, containers=after), (*disconnects, *connects, *starts), tuple(problems), faults=kept)
 
 
 def _must_start(container: Container) -> bool:

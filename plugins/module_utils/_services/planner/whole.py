@@ -18,7 +18,7 @@ from dataclasses import replace
 from ..._base.core.constraint import named_node
 from ..._base.core.formats import write_json
 from ..._base.core.item import RECORD_PREFIX, STACK_LABEL, TAKEOVER_LABEL, Item
-from ..._base.core.plan import Call, Problem, Step
+from ..._base.core.plan import MEND_INVENTORY, Call, Problem, Step
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Difference, Document, Json, differences, dig, merged
 from ..._base.core.wording import list_names
@@ -26,7 +26,7 @@ from ..local_data.data_steps import left_data
 from ..spec.local_data import AWAITS_LABEL, is_pinned
 from ..spec.model import SERVICE, own_options
 from ..spec.spec import all_options, service_spec
-from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
+from ..spec.takeover import DEFINED_BY, INCOMPLETE, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
 from .model import RequestedServices, Services
 from .returns import is_part_of_failure, is_return
 

@@ -13,7 +13,7 @@ import json
 from collections.abc import Mapping, Sequence
 
 from ..._base.core.item import OUR_LABELS
-from ..._base.core.plan import Problem
+from ..._base.core.plan import MEND_INVENTORY, Problem
 from ..._base.core.private import HIDDEN
 from ..._base.core.table import Difference, Json, nested
 
@@ -24,7 +24,6 @@ OTHER_ENTRY, OTHER_STACK = "other entry", "other stack"
 """Those of a play, a role, a task or `-e`."""
 INCOMPLETE = "incomplete inventory"
 """Any entry or stack of a run that may not remove. No consent counts for it."""
-MEND_INVENTORY = "Ansible has skipped a file of the inventory, which can have these lines. Correct the file that the warning names"
 _IDENTITIES = {"publish": "published_port", "mounts": "target", "networks": "name"}
 """Clients or data depend on each entry of these lists, so another one does not replace it."""
 _ONE_VALUE = ("command", "args", "healthcheck.test")

@@ -10,7 +10,7 @@ from ..._model.tasks import module_task
 from ..._results.common import ATTACHMENTS_INFO
 from ..earlier_roles import with_planned
 from ..entries import names, present
-from ..exclusive import is_exclusive
+from ..exclusive import gap_option, wants_exclusive
 from ..networks_role.access import attachment_problems
 from ..networks_role.requested import requested_local
 
@@ -51,7 +51,8 @@ def attach_containers(run: Run) -> Json | None:
         "attachments": own.attachments_list,
         **usable_networks(run),
         **planned,
-        "exclusive": is_exclusive(run, "attachments"),
+        "exclusive": wants_exclusive(run, "attachments"),
+        **gap_option(run),
         **own.options("attachments", "wait_timeout"),
     }
     return with_planned(run, "attachments", options)

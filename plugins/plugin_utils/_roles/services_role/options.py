@@ -19,7 +19,7 @@ from ..._results.objects import CHECKS_NOTES, CONTENTS, IMAGES_REFERENCES
 from ..._runtime.this_run import COMMON_TIMEOUT
 from ..checks_role.answers import compares, requires_answer, role_services, service_checks
 from ..entries import names, present
-from ..exclusive import exclusive_options, is_exclusive
+from ..exclusive import exclusive_options, gap_option, is_exclusive
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
@@ -124,8 +124,7 @@ def stacks_options(run: Run) -> Json | None:
     options.update(volume_nodes(run, run.own.stack_services))
     options.update(shared_volumes(run))
     options["_inventory_stacks"] = stacks_of_inventory(run)
-    if run.removal_obstacle:
-        options["_has_gap"] = True
+    options.update(gap_option(run))
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}

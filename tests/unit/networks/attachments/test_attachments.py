@@ -211,3 +211,12 @@ def test_a_container_keeps_its_aliases_if_the_leader_is_lost(run_module: Runner)
     result = run_module("attachments", engine, {"attachments": [{"container": "db", "network": "front", "ipv4_address": "10.71.0.20"}]})
     assert lost and not result["failed"], result
     assert endpoint_config(engine) == {"Aliases": ["db"], "IPAMConfig": {"IPv4Address": "10.71.0.20"}}
+
+
+@pytest.mark.parametrize("has_gap", [True, False])
+def test_a_run_with_a_gap_keeps_an_unlisted_network_as_a_fault(has_gap: bool, tmp_path: Path, run_module: Runner) -> None:
+    engine = restarted(tmp_path, automatic=True)
+    options = {"attachments": [{"container": "db", "network": "old", "state": "absent"}], "exclusive": True, "_has_gap": has_gap}
+    result = run_module("attachments", engine, options)
+    assert any(call.path.endswith("/disconnect") for call in engine.done) != has_gap
+    assert ("skipped a file of the inventory" in str(result)) == has_gap, result
