@@ -11,10 +11,14 @@ breaking_changes:
   - >-
     stacks - a deploy that would remove all services of a stack is refused without ``prune``. So is a relative Compose file that exists
     both in the current directory and beside the inventory. Give its full path.
+  - >-
+    ``swarm_prune_follows`` does not count in a run that certainly lacks the role ``prune``. A role with ``exclusive`` then refuses, and
+    ``site`` judges its checks and backups itself. End the last play of the same command with this role.
 bugfixes:
+  - site - a run that fails for a fault ends with ``Not complete``, and no longer with ``Applied the plan``.
   - A file such as ``host_vars/nod2.yml``, whose name misses that of a host or group by a letter, counts as skipped.
   - >-
-    If Ansible skipped a file of the inventory, such as a link without a target, a run removed settings, services of stacks, labels and
+    If Ansible skipped a file of the inventory, such as a link without a target, a run removed settings, objects of stacks, labels and
     keys of ``daemon.json``. It now removes nothing for a missing line, and fails if something stays.
   - >-
     adopt - the first ``site`` removed the keys of ``daemon.json`` that earlier runs had set, and restarted Docker. The inventory now has

@@ -137,7 +137,7 @@ def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
         for phase_plan in result["plans"].values():
             if phase_plan.get("awaited"):
                 awaited[phase_plan["phase"]] = phase_plan["awaited"]
-    done = " ".join(filter(None, (_done(plan), plan.scope, lacking_text(plan))))
+    done = [text for text in (_done(plan), plan.scope, lacking_text(plan)) if text]
     return {"_planned": [*run.active], "_unplanned": [*plan.unplanned], "_awaited": awaited, "_done": done}
 
 

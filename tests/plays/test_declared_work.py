@@ -32,11 +32,13 @@ def add_a_check(stage: Stage) -> list[Ended]:
         proxy.status = lambda: 200
         # a simulated port ends each connection without an answer
         checks = [{"service": "web", "port": 8080, "path": "/health"}, {"url": f"http://127.0.0.1:{proxy.server_port}/"}]
-        return [stage.play("site", {**app, "swarm_checks": [check]}, *QUICK) for check in checks]
+        ends = [stage.play("site", {**app, "swarm_checks": [check]}, *QUICK) for check in checks]
+        return [*ends, stage.play("site", {**app, "swarm_checks": checks[:1], "swarm_prune_follows": True}, *QUICK)]
 
 
 def test_site_without_a_change_sends_a_new_check() -> None:
-    failing, passing = play_scenario(TREE, add_a_check)
+    failing, passing, without_prune = play_scenario(TREE, add_a_check)
+    assert_ends(without_prune, "check web:8080/health fails")
     assert_ends(failing, "check web:8080/health fails")
     assert_ends(passing, "")
     assert "Nothing to do" in passing.output
@@ -61,7 +63,7 @@ def deploy_in_another_play(stage: Stage) -> list[Ended]:
 def test_the_service_of_another_play_is_judged_at_the_end_of_site_or_in_prune() -> None:
     unannounced, checked, announced, wrong = play_scenario(TREE, deploy_in_another_play)
     assert_ends(unannounced, "swarm_prune_follows: true")
-    assert "Applied the plan" in unannounced.output
+    assert "Not complete: 1 fault remains after the plan" in unannounced.output
     assert_ends(checked)
     assert_ends(announced)
     assert_ends(wrong, "there is no service blgo")

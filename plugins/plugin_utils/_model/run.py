@@ -132,6 +132,8 @@ class Run:
     own_play: OwnPlay | None = None
     has_own_plays: Callable[[], bool] = lambda: False
     """Returns whether the command line also has plays of the user."""
+    can_call_prune: Callable[[], bool] = lambda: True
+    """Returns false if the plays of the command line certainly lack the role prune."""
     skipped_calls: Callable[[], str] = str
     """Returns why a failure in any play so far can have skipped a call of our roles, and its fix. Empty if none has."""
     inventory: Inventory | None = None

@@ -9,6 +9,7 @@ from .._model.run import Run
 from .._model.tasks import VERIFY, Outcome, last_lines, next_command
 from .._results.common import SITE_PLAN
 from .._roles.firewall_role.outdated_nodes import missed_changes, missed_lines
+from .._runtime.output import FAULTS, recall
 
 
 @last_lines()
@@ -20,5 +21,8 @@ def site_outcome(run: Run) -> Outcome:
     following = [] if run.selection else [VERIFY]
     if behind:
         following.insert(0, next_command(f"Update {list_names(behind)} as soon as possible", "site"))
-    done = [plan["_done"], *plan.get("_notes", ())]
+    result, *uncovered = plan["_done"]
+    if faults := len(set(recall(FAULTS))):
+        result = f"Not complete: {faults} {'fault remains' if faults == 1 else 'faults remain'} after the plan."
+    done = [" ".join([result, *uncovered]), *plan.get("_notes", ())]
     return Outcome(done, [*missed_lines(missed), *plan.get("_open_ports", ())], [*plan.get("_removals", ()), *following])

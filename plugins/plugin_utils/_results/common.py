@@ -50,6 +50,7 @@ class Report(Registered, total=False):
     _listeners: Json
     _releases: Json
     _volumes: list[str]
+    _databases: dict[str, str]
     _assumed: bool
     """validate assumes a new host, and does not know what else the real swarm has."""
     _python: str
@@ -138,7 +139,8 @@ class ShownPlan(Registered, total=False):
     _planned: list[str]
     _unplanned: list[str]
     _awaited: dict[str, list[str]]
-    _done: str
+    _done: list[str]
+    """The result of a run that passes, and then what it has not covered."""
     _notes: list[str]
     _open_ports: list[str]
     _removals: list[str]

@@ -20,8 +20,8 @@ def leaves_to_prune(run: Run) -> bool:
 
 
 def prune_follows(run: Run) -> bool:
-    """Return whether the user has announced the role prune, and it has not begun."""
-    return PRUNE not in run.roles and bool(run.own.swarm_prune_follows)
+    """Return whether the user has announced the role prune, and it has not begun. That does not count in a run without this role."""
+    return PRUNE not in run.roles and bool(run.own.swarm_prune_follows) and run.can_call_prune()
 
 
 def wants_exclusive(run: Run, role: str) -> bool:

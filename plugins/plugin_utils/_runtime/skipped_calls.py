@@ -2,18 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether a failure can have skipped a call of our roles or modules. Such a call leaves no record of its entries."""
+"""Which calls of our roles or modules the loaded files can have. One that a failure has skipped leaves no record of its entries."""
 
 import os
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible import context
+
 from ...module_utils._base.core.wording import list_names
 from .ansible_internals import COLLECTION, failures, loaded_files
+from .command_plays import command_plays, has_own_plays, our_playbook
 from .output import PLAYBOOKS
 
 type Files = Mapping[str, Any]
 """The content of each file that Ansible has loaded, by its path."""
+ROLES = PLAYBOOKS.parent / "roles"
 SECTIONS = ("pre_tasks", "tasks", "post_tasks", "handlers", "block", "rescue", "always")
 WITH_ENTRIES = ("services", "networks")
 """The modules whose entries the role prune counts. With the keyword `collections`, they have these short names."""
@@ -33,13 +37,37 @@ def skipped_calls(loader: Any) -> str:
 
 def rescued_calls(files: Files) -> str:
     """Return the first file of the user that has a call inside of a block with `rescue`. Ansible does not record which block has failed."""
-    ours = (PLAYBOOKS, PLAYBOOKS.parent / "roles")
-    for path, content in files.items():
-        if any(os.path.realpath(path).startswith(f"{folder}/") for folder in ours):
-            continue
+    for path, content in _of_user(files).items():
         if any(task.get("rescue") and _can_call(task.get("block"), (path,), files) for task in _tasks(content)):
             return path
     return ""
+
+
+def can_call_prune(loader: Any) -> bool:
+    """Return false if it is certain that the run lacks the role prune."""
+    if not has_own_plays(loader):
+        # unlike site, validate and a deploy stand for only a part of the user's runs
+        return "site" not in map(our_playbook, command_plays(loader))
+    # Ansible loads each playbook of the command line only after the one before has ended
+    return len(context.CLIARGS["args"]) > 1 or leads_to_prune(loaded_files(loader))
+
+
+def leads_to_prune(files: Files) -> bool:
+    """Return whether Ansible has loaded the role prune, or has an include that can lead to it."""
+    if any(os.path.realpath(path) == str(ROLES / "prune/tasks/main.yml") for path in files):
+        return True
+    for task in (task for content in _of_user(files).values() for task in _tasks(content)):
+        for keyword, options in task.items():
+            action = str(options if keyword in ("action", "local_action") else keyword)
+            role = str(options.get("name")) if isinstance(options, Mapping) else ""
+            is_other_role = role.startswith(COLLECTION) and role.removeprefix(COLLECTION).isidentifier() and role != f"{COLLECTION}prune"
+            if "include_tasks" in action or ("include_role" in action and not is_other_role):
+                return True
+    return False
+
+
+def _of_user(files: Files) -> Files:
+    return {path: content for path, content in files.items() if not os.path.realpath(path).startswith((f"{PLAYBOOKS}/", f"{ROLES}/"))}
 
 
 def _tasks(listed: Any) -> Iterator[Mapping[str, Any]]:

@@ -44,7 +44,7 @@ from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
 from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, our_roles, readable, remember, warn_once
-from .._runtime.skipped_calls import skipped_calls
+from .._runtime.skipped_calls import can_call_prune, skipped_calls
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .own_entries import with_only_own_entries
@@ -134,6 +134,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         caller=caller,
         own_play=play,
         skipped_calls=lambda: skipped_calls(action._task.get_loader()),
+        can_call_prune=functools.cache(lambda: can_call_prune(action._task.get_loader())),
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
     )

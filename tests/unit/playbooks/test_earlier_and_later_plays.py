@@ -57,7 +57,7 @@ BACKUP = {"name": "blog", "service": "blog", "volumes": ["pages"], "repository":
 )
 def test_site_passes_before_the_play_that_first_deploys_a_service(play, variables):
     blog = [{"name": "blog", "image": "web:1", "mounts": ["pages:/data"]}]
-    later = {"hosts": "swarm", "gather_facts": False, "tasks": [include(SERVICES, services_list=blog)]}
+    later = {"hosts": "swarm", "gather_facts": False, "tasks": [include(SERVICES, services_list=blog), include("meshwork.swarm.prune")]}
     name = write("play.yml", [{"import_playbook": "meshwork.swarm.site"}, later])
     done = play(
         name,

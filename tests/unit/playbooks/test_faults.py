@@ -29,7 +29,8 @@ def test_site_does_all_its_work_and_then_fails(play):
     assert done.returncode == 2, done.output
     assert done.changes == [("m1", "networks"), ("m1", "services")]
     assert "The run then fails for 1 fault." in done.text
-    assert done.text.partition("Result: Applied the plan")[2].count(FAULT) == 1, done.output
+    assert "Applied the plan" not in done.text
+    assert done.text.partition("Result: Not complete: 1 fault remains after the plan.")[2].count(FAULT) == 1, done.output
 
 
 @pytest.mark.parametrize(("steps", "arguments", "status"), [({}, (), "faults"), (CHANGED, ("--check",), "changes")])

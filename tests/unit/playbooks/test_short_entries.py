@@ -66,7 +66,8 @@ def test_validate_knows_an_nfs_volume_of_the_inventory(play):  # noqa: F811
     assert done.returncode == 0, done.output
 
 
-def test_an_announced_prune_that_never_runs_is_reported(play):  # noqa: F811
+def test_an_announced_prune_that_the_run_lacks_is_refused(play):  # noqa: F811
     variables = {"swarm_services": entries("shop"), "swarm_exclusive": True, "swarm_prune_follows": True}
     done = play(playbook({"roles": [SERVICES]}), ONE, listing=OWNERS, **variables)
-    assert "The services without an entry stay until the role meshwork.swarm.prune runs." in done.text
+    assert (done.returncode, done.changes) == (2, []), done.output
+    assert "Add it at the end of the last play" in done.text

@@ -5,7 +5,7 @@
 """Only a block with `rescue` that can have a call keeps the role prune from its work."""
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.skipped_calls import rescued_calls
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.skipped_calls import ROLES, leads_to_prune, rescued_calls
 
 OURS = {"ansible.builtin.include_role": {"name": "meshwork.swarm.services"}}
 OTHER = {"slurp": {"src": "/etc/optional.conf"}}
@@ -37,3 +37,22 @@ FILES = {
 def test_which_block_can_skip_a_call(task, can_skip):
     play = {"hosts": "swarm", "tasks": [{"block": [OTHER, task], "rescue": [OTHER]}, OURS]}
     assert rescued_calls({**FILES, "/p/site.yml": [play]}) == ("/p/site.yml" if can_skip else "")
+
+
+@pytest.mark.parametrize(
+    ("task", "can_follow"),
+    [
+        (OTHER, False),
+        (OURS, False),
+        ({"import_role": {"name": "ntp"}}, False),
+        ({"include_role": {"name": "meshwork.swarm.prune"}}, True),
+        ({"include_role": {"name": "meshwork.swarm.{{ item }}"}}, True),
+        ({"block": [{"ansible.builtin.include_role": {"name": "cleanup"}}]}, True),
+        ({"include_tasks": "last.yml"}, True),
+        ({"action": "include_tasks last.yml"}, True),
+    ],
+)
+def test_only_an_include_can_lead_to_a_prune_that_ansible_has_not_loaded(task, can_follow):
+    files = {"/p/site.yml": [{"hosts": "swarm", "tasks": [task]}], f"{ROLES}/services/tasks/main.yml": [{"include_tasks": "check.yml"}]}
+    assert leads_to_prune(files) == can_follow
+    assert leads_to_prune({**files, f"{ROLES}/prune/tasks/main.yml": []})

@@ -14,7 +14,7 @@ from .answers import answers_for_all, checked_services, defined_services, define
 
 REPEAT_SECONDS = 10
 """A check that failed before the run gets no longer than this, since the run has not changed its service."""
-LATER_PLAY = "If a later play deploys it, end the last play with the role prune, and set `swarm_prune_follows: true`."
+LATER_PLAY = "If a later play of this run deploys it, end the last play with the role prune, and set `swarm_prune_follows: true`."
 NOT_SENT = "The run has not sent the checks, because no manager could send them before its changes. Run again when a manager answers."
 
 

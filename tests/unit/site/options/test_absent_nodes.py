@@ -21,7 +21,7 @@ WORKER = {"id": "n2", "address": "10.0.0.2", "hostname": "w1", "role": "worker",
 READY = {**WORKER, "state": "ready"}
 OTHER = {**READY, "id": "n9", "address": "10.0.0.9", "hostname": "other"}
 WAYS = {"site": {}, "tags": {"tags": ["services"]}, "limit": {"targeted": ["m1"]}, "service": DEPLOY, "role": ROLE}
-PLAN = {"site_plan": {"_planned": ["m1"], "_unplanned": [], "_done": "Applied."}}
+PLAN = {"site_plan": {"_planned": ["m1"], "_unplanned": [], "_done": ["Applied."]}}
 
 
 def without_worker(nodes: Any, swarm: Any = (), variables: Any = (), worker: Any = (), **options: Any) -> Any:
