@@ -1,7 +1,7 @@
 ---
 breaking_changes:
   - Replicas that would split a writable folder of the host between nodes are refused, as for a volume. Mount the folder read-only, set ``pinned``,
-    or name it in the label ``meshwork.swarm.shared``. A share that the manager has mounted needs nothing.
+    or name it in the label ``meshwork.swarm.shared``. ``validate`` sees no host, so it needs this label also for a mounted share.
   - A writable anonymous volume is refused in a new service, and so is each update that drops one. Give the volume a name, or name its path in the
     label ``meshwork.swarm.disposable``. Folders for temporary files, caches and logs need nothing.
   - An entry of the label ``meshwork.swarm.abandon`` counts only in the run that adds it. To use it again, add a comma and the date. For a database
@@ -15,7 +15,8 @@ breaking_changes:
   - A new password or a new major version of PostgreSQL is refused for a standalone container, as for a service. The same labels accept it.
 bugfixes:
   - containers - a second database server on the files of a running one is refused, as after a change of the container's name.
-    ``site`` also refuses it in a new service.
+    The playbooks and roles also refuse it in a service, whoever has started the container.
+  - The password file of a database counts as a new password if it comes from another path of the host or another volume.
   - An nginx in front of the files of another service can use ``start-first`` without a label.
   - The return to the last release that worked needs no label if the failed release has added or moved a mount.
   - A new secret and the recreation of a network pass the rule for data with the tasks and the storage, as a deploy does.

@@ -26,7 +26,6 @@ from .._roles.checks_role.unknown_services import site_messages
 from .._roles.cluster_role.ipsec_addresses import awaits_restart
 from .._roles.cluster_role.tasks import demoted_nodes, first_bridge_option, joins, kept
 from .._roles.cluster_role.tasks import judge_member_states as cluster_states
-from .._roles.containers_role.databases import databases_of_containers
 from .._roles.engine_role.restarts import planned_restarts
 from .._roles.entries import absent
 from .._roles.firewall_role.moved_ports import old_limits, plan_limits
@@ -61,7 +60,7 @@ def whole_plan(run: Run) -> SitePlan:
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
         faults += found.get("faults", ())
-    problems += [*empty_folders(run, plans), *renamed_stacks(run, plans), *databases_of_containers(run, plans)]
+    problems += [*empty_folders(run, plans), *renamed_stacks(run, plans)]
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
         compared = judge_local_networks(run, LIVE_MANAGER_INFO)

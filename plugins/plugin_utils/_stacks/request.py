@@ -40,6 +40,7 @@ FOR_SERVICES = (
     "_listeners",
     "_volume_nodes",
     "_shared_volumes",
+    "_container_databases",
     "_checks",
     "_skip_checks",
     "_requires_answer",

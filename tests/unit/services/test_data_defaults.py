@@ -240,3 +240,22 @@ def test_several_servers_on_one_volume_are_a_fault_with_each_pin(swarm, binding)
     result = swarm.run_module("services", swarm.engine, {"services": [FREE_DB | binding]})
     assert result["failed"] and "Set `replicas: 1`" in result["msg"] and "pinned: true" not in result["msg"]
     assert swarm.deploy(FREE_DB | binding | {"replicas": 1}) == "silent"
+
+
+@pytest.mark.parametrize(
+    ("entry", "is_refused"),
+    [
+        (FREE_DB | on("node2"), True),
+        (FREE_DB | {"pinned": False}, True),
+        (FREE_DB | on("node1") | mount("db", **NFS), True),
+        (FREE_DB | on("node1"), False),
+        (FREE_DB | on("node2") | mount("other"), False),
+        (FREE_DB | on("node2") | {"command": ["pg_dump"]}, False),
+        (FREE_DB | on("node2") | {"replicas": 0}, False),
+        (FREE_DB | on("node2") | {"labels": {CONCURRENT: "db"}}, False),
+    ],
+)
+def test_a_service_does_not_start_on_the_database_of_a_container(swarm, entry, is_refused):
+    container = {"name": "pg", "host": "w1", "node": [swarm.node("node2")], "place": "db"}
+    outcome = swarm.deploy(entry, _container_databases=[container])
+    assert "to which container pg on w1 writes" in outcome if is_refused else outcome == "silent", outcome

@@ -95,3 +95,14 @@ def test_only_the_credentials_that_the_server_reads_count(swarm, image, before, 
     entry = {"name": "db", "image": image, "exact": True, **mount("db", folder)}
     assert swarm.deploy(entry | {"env": before}) == "silent"
     assert swarm.deploy(entry | {"env": after}).startswith(outcome)
+
+
+def test_a_password_file_from_another_place_of_the_host_needs_consent(swarm):
+    def deploy(source, target, path, **labels):
+        mounts = [*FREE_DB["mounts"], {"type": "bind", "source": source, "target": target, "read_only": True}]
+        return swarm.deploy(FREE_DB | {"env": {"POSTGRES_PASSWORD_FILE": path}, "mounts": mounts, "labels": labels})
+
+    assert deploy("/srv/keys/pw", "/pw", "/pw") == deploy("/srv/keys", "/keys", "/keys/pw") == "silent"
+    assert f"add /srv/keys/new to the service label {LABEL}" in deploy("/srv/keys", "/keys", "/keys/new")
+    assert deploy("/srv/other", "/keys", "/keys/pw").startswith("refused")
+    assert deploy("/srv/other", "/keys", "/keys/pw", **{LABEL: "/srv/other/pw"}) == "silent"

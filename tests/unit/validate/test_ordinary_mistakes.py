@@ -271,5 +271,15 @@ def test_what_the_first_release_would_refuse_is_not_valid(options: str, text: st
     assert_messages(project(STACK, files={"compose.yml": compose}).problems, ("compose.yml:1", text))
 
 
-def test_only_a_host_knows_whether_the_folder_of_several_replicas_is_a_share() -> None:
-    assert project("swarm_services: [{name: web, image: app, replicas: 3, mounts: ['/mnt/share:/uploads']}]").problems == []
+@pytest.mark.parametrize(
+    ("options", "is_refused"),
+    [
+        ("mounts: ['/srv/uploads:/uploads']", True),
+        ("mounts: ['/srv/uploads:/uploads'], labels: {meshwork.swarm.shared: /uploads}", False),
+        ("mounts: ['/srv/uploads:/uploads'], pinned: true", False),
+        ("mounts: ['/srv/uploads:/uploads:ro', '/srv/logs:/var/log/app', '/var/run/docker.sock:/var/run/docker.sock']", False),
+    ],
+)
+def test_replicas_do_not_split_a_folder(options: str, is_refused: bool) -> None:
+    problems = project(f"swarm_services: [{{name: web, image: app, replicas: 3, {options}}}]").problems
+    assert ["where folder /srv/uploads is empty or old" in problem for problem in problems] == [True] * is_refused, problems

@@ -63,6 +63,7 @@ class ServicesContext(Context):
     subnets: Values = field(default_factory=dict)  # of the networks after the earlier plans of the run
     volume_nodes: Values = field(default_factory=dict)
     shared_volumes: Sequence[str] = ()  # those of the inventory that are no local data
+    container_databases: Sequence[Values] = ()  # the standalone containers that run a database server
     backups: Sequence[Values] = ()
     checks: Sequence[Values] = ()
     skip_checks: bool = False

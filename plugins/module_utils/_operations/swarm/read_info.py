@@ -26,8 +26,9 @@ from ..._base.system.host import Host
 from ..._base.system.port_limits import read_limits
 from ..._cluster.membership.model import instant
 from ..._cluster.membership.read_interfaces import interfaces
+from ..._networks.definitions.model import TASK_LABEL
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
-from ..._networks.definitions.read_overlays import overlays, with_services
+from ..._networks.definitions.read_overlays import container_name, overlays, with_services
 from ..._services.spec.listeners import OpenPorts
 from ..._services.spec.read_listeners import read_listeners, read_published, with_containers
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
@@ -86,6 +87,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
     if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
         cluster["_volumes"] = read_volume_names(engine)
+        cluster["_databases"] = read_databases(engine)
     if listeners:
         cluster["_listeners"] = with_containers(listeners, engine)
     if RELEASES in gather and cluster["membership"]["live_manager"]:
@@ -169,6 +171,16 @@ def read_volume_names(engine: Engine) -> list[str]:
     """Read the names of the local volumes. A host can have thousands of anonymous ones, which no entry mounts."""
     volumes = (engine.get("/volumes") or {}).get("Volumes") or ()
     return [volume["Name"] for volume in volumes if volume["Driver"] == "local" and not re.fullmatch("[0-9a-f]{64}", volume["Name"])]
+
+
+def read_databases(engine: Engine) -> dict[str, str]:
+    """Read where each standalone container that runs a database server stores its files."""
+    listed = [each for each in engine.get("/containers/json") or () if each.get("Mounts") and TASK_LABEL not in (each.get("Labels") or {})]
+    if not listed:
+        return {}
+    from ..._services.local_data.read_containers import read_database_place
+
+    return {container_name(each): place for each in listed if (place := read_database_place(engine, each))}
 
 
 def read_machine(engine: Engine, sources: Sequence[str]) -> Json:

@@ -32,11 +32,9 @@ def judge_recreation(old: Item, new: Item) -> DataReport:
 def second_servers(new: Item, running: Mapping[str, Document]) -> Iterator[Problem]:
     """Yield the `running` containers whose database a container would open, too, as after a change of its name."""
     own = Files(_spec(new.name, new.document))
-    place = own.place_of(own.folder) if own.runs_server else ""
-    unshared = [data for data in own.databases if not declares(own.spec, CONCURRENT_LABEL, data)] if place else []
+    unshared = [data for data in own.databases if not declares(own.spec, CONCURRENT_LABEL, data)] if own.server_place else []
     for name, document in running.items() if unshared else ():
-        other = Files(_spec(name, document))
-        if name != new.name and other.runs_server and other.place_of(other.folder) == place:
+        if name != new.name and Files(_spec(name, document)).server_place == own.server_place:
             yield Problem(
                 new.where,
                 f"it starts a second database server on {unshared[0]}, to which container {name} writes. That can destroy the data",

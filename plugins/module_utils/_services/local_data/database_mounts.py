@@ -133,6 +133,11 @@ class Files:
         return posixpath.normpath(posixpath.join(str(mount["Source"]), subpath, below))
 
     @property
+    def server_place(self) -> str:
+        """Where the server stores its database. Empty if none runs, or if its files end with the task."""
+        return self.place_of(self.folder) if self.runs_server else ""
+
+    @property
     def right_target(self) -> str:
         """Where a volume must be mounted to get the database."""
         return str(self._mount_at(self.folder).get("Target") or self.folder)

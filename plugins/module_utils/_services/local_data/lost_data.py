@@ -282,8 +282,7 @@ def _must_be_one_copy(change: Change, data: LocalData) -> bool:
     if _can_be_of_member(change, data):
         # the members of a cluster get the data from each other
         return not declares(change.after, CONCURRENT_LABEL, data)
-    # validate sees no host, and leaves a folder to the plan
-    return data.has_state and (data.kind == "volume" or change.storage.is_read)
+    return data.has_state
 
 
 def _can_be_of_member(change: Change, data: LocalData) -> bool:

@@ -10,7 +10,7 @@ import posixpath
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ..._base.core.table import Document, dig
+from ..._base.core.table import dig
 from ..spec.image_names import image_of
 from ..spec.local_data import PASSWORD_LABEL, label_entries
 from .data_change import Change
@@ -22,7 +22,7 @@ _CONTAINER = ("TaskTemplate", "ContainerSpec")
 
 
 class _Setting(NamedTuple):
-    """The variable that counts for a credential. If it names the file of a secret, `value` is the name of this secret."""
+    """The variable that counts for a credential. If it names a file, `value` is the name of its secret, or its place in a mount."""
 
     variable: str = ""
     value: str = ""
@@ -77,14 +77,14 @@ def _setting(files: Files, credential: str) -> _Setting:
     if not given:
         return _Setting()
     name = given[0]
-    return _Setting(name, _secret_at(files.spec, env[name]) if name.endswith("_FILE") else env[name])
+    return _Setting(name, _source_of(files, env[name]) if name.endswith("_FILE") else env[name])
 
 
-def _secret_at(spec: Document, path: str | None) -> str:
-    for secret in dig(spec, (*_CONTAINER, "Secrets")) or ():
+def _source_of(files: Files, path: str) -> str:
+    for secret in dig(files.spec, (*_CONTAINER, "Secrets")) or ():
         if posixpath.join("/run/secrets", secret["File"]["Name"]) == path:
             return str(secret["SecretName"])
-    return ""
+    return files.place_of(path)
 
 
 def _risk(variable: str, consent: str) -> Risk:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the tasks of this node whose database is on no named volume, from their mounts and their image."""
+"""Finds where the running containers of this node have their databases, from their mounts and their image."""
 
 from __future__ import annotations
 
@@ -32,14 +32,26 @@ def read_loose_database(engine: Engine, listed: Document) -> LooseDatabase | Non
         return None
     # the task can have ended meanwhile
     with suppress(EngineError):
-        config = engine.get(f"/containers/{listed['Id']}/json")["Config"]
-        image = engine.get(f"/images/{listed['ImageID']}/json").get("Config") or {}
-        spec = _spec(config, image, mounts)
-        files = Files(spec, image)
+        files = _read_files(engine, listed, mounts)
         if files.lacks_volume and _is_in_use(listed, files):
             misplaced = [data.target for data in files.misplaced]
-            return LooseDatabase(service, files.folder, files.right_target, misplaced, Files(spec).folder_is_certain)
+            return LooseDatabase(service, files.folder, files.right_target, misplaced, Files(files.spec).folder_is_certain)
     return None
+
+
+def read_database_place(engine: Engine, listed: Document) -> str:
+    """Return where the server of a container stores its database, "" if it runs none. Only one that resembles a database costs calls."""
+    mounts = [_as_in_spec(mount) for mount in listed.get("Mounts") or ()]
+    if Files(_spec({"Image": listed.get("Image") or ""}, {}, mounts)).databases:
+        with suppress(EngineError):
+            return _read_files(engine, listed, mounts).server_place
+    return ""
+
+
+def _read_files(engine: Engine, listed: Document, mounts: Sequence[Json]) -> Files:
+    config = engine.get(f"/containers/{listed['Id']}/json")["Config"]
+    image = engine.get(f"/images/{listed['ImageID']}/json").get("Config") or {}
+    return Files(_spec(config, image, mounts), image)
 
 
 def _is_in_use(listed: Document, files: Files) -> bool:

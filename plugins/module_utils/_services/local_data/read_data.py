@@ -82,4 +82,4 @@ class DataReader:
         """As in a drain, the other nodes count as set up like this manager."""
         volumes = (self._engine.get("/volumes") or {}).get("Volumes") or ()
         mounted = filesystems() if self._engine.on_this_host else {}
-        return Storage({volume["Name"]: volume for volume in volumes}, mounted, is_read=True)
+        return Storage({volume["Name"]: volume for volume in volumes}, mounted)

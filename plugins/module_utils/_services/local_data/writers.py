@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._base.core.table import Document, dig
+from ..._cluster.nodes.model import hostname
 from ..spec.image_names import image_of
 from ..spec.local_data import (
     CONCURRENT_LABEL,
@@ -36,6 +37,7 @@ def second_writers(change: Change) -> Iterator[Risk]:
             continue
         if data in change.new.databases:
             yield from _database_of_two_services(change, data)
+            yield from _database_of_container(change, data)
         if data in databases:
             yield from _database_starts_first(change, data)
             yield from _more_databases(change, data)
@@ -138,6 +140,24 @@ def _database_of_two_services(change: Change, data: LocalData) -> Iterator[Risk]
             [data],
             certain=same_files and new.runs_server,
         )
+
+
+def _database_of_container(change: Change, data: LocalData) -> Iterator[Risk]:
+    """Yield the risk of a service that takes the place of a standalone container which still runs."""
+    place = change.new.server_place
+    # a server that already runs there is no change of this step
+    if not change.starts_tasks or data.target != change.new.right_target or (change.tasks_before and change.old.server_place == place):
+        return
+    nodes = {name for node in change.destinations for name in (node.id, hostname(node))}
+    for other in change.storage.containers:
+        if other["place"] == place and (nodes.intersection(other["node"]) or not _on_each_node(change, data)):
+            yield Risk(
+                f"it starts a second database server on {DATA}, to which container {other['name']} on {other['host']} writes. "
+                "That can destroy the data",
+                f"Use another volume, or first remove this container with `state: absent` in site. {_ALLOW_WRITERS}",
+                [data],
+                certain=True,
+            )
 
 
 def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:

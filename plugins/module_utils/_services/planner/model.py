@@ -94,6 +94,7 @@ class RequestedServices:
     pins: Mapping[str, str] = field(default_factory=dict)
     volume_nodes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     shared_volumes: Sequence[str] = ()
+    container_databases: Sequence[Document] = ()
     untested: frozenset[str] = frozenset()
     """The services with `check_image: false`."""
     reach: Reach = field(default_factory=Reach)

@@ -71,9 +71,8 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
 
     `assumed` is set if the swarm does not exist yet. Its networks, secrets and configs are then unknown, and not checked.
     """
-    if requested.shared_volumes:
-        found = replace(found, data=replace(found.data, storage=replace(found.data.storage, shared=requested.shared_volumes)))
-    found = replace(found, data=replace(found.data, worked=found.worked))
+    storage = replace(found.data.storage, shared=requested.shared_volumes, containers=requested.container_databases)
+    found = replace(found, data=replace(found.data, storage=storage, worked=found.worked))
     by_name = {item.name: item for item in found.items}
     known = {**requested.former, **by_name}
     moving = {item.name for item in found.items if any(network["name"] in found.parallel for network in item.values["networks"])}

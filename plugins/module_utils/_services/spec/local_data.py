@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..._base.core.item import OUR_LABELS, STACK_LABEL
@@ -76,8 +76,8 @@ class Storage:
     docker_root: str = ""
     shared: Collection[str] = ()
     """The volumes that the inventory defines as shares. This node can lack them."""
-    is_read: bool = False
-    """Whether a node has reported this. Only a node knows which folders are shares."""
+    containers: Sequence[Document] = ()
+    """The standalone containers of all hosts that run a database server: `name`, `host`, the names of its `node`, and the `place`."""
 
 
 @dataclass(frozen=True)

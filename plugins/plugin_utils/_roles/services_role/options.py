@@ -18,6 +18,7 @@ from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
 from ..._results.objects import CHECKS_NOTES, CONTENTS, IMAGES_REFERENCES
 from ..._runtime.this_run import COMMON_TIMEOUT
 from ..checks_role.answers import compares, requires_answer, role_services, service_checks
+from ..containers_role.databases import container_databases
 from ..entries import names, present
 from ..exclusive import exclusive_options, gap_option, is_exclusive
 from ..networks_role.addresses import host_addresses
@@ -107,6 +108,7 @@ def services_options(run: Run) -> Json | None:
         **listeners_option(run),
         **volume_nodes(run, own.services_list),
         **shared_volumes(run),
+        **container_databases(run, own.services_list),
         **exclusive_options(run, "services"),
         **own.options("services", "registries", "supersede_updates", "wait_timeout"),
     }
@@ -123,6 +125,7 @@ def stacks_options(run: Run) -> Json | None:
     options.update(listeners_option(run))
     options.update(volume_nodes(run, run.own.stack_services))
     options.update(shared_volumes(run))
+    options.update(container_databases(run, run.own.stack_services))
     options["_inventory_stacks"] = stacks_of_inventory(run)
     options.update(gap_option(run))
     if run.check_mode or run.planning:

@@ -6,7 +6,7 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import databases_of_containers
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import container_databases
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.folders import empty_folders
 from fakes.site import report, run_of
@@ -61,24 +61,24 @@ def test_a_stack_does_not_start_empty_under_a_new_name(tmp_path, old, entry, is_
 
 
 @pytest.mark.parametrize(
-    ("of_container", "of_service", "is_refused"),
+    ("running", "entry", "tags", "places"),
     [
-        ({}, {}, True),
-        ({}, {"placement": {"constraints": ["node.id == n2"]}}, True),
-        ({}, {"placement": {"constraints": ["node.id == n1"]}}, False),
-        ({"state": "absent"}, {}, False),
-        ({"state": "stopped"}, {}, False),
-        ({}, {"mounts": ["other:/var/lib/postgresql/data"]}, False),
-        ({}, {"command": ["pg_dump"]}, False),
+        ({"db": "db"}, None, ["all"], ["db"]),
+        ({}, {}, ["all"], ["db"]),
+        ({"db": "db"}, {"mounts": ["other:/var/lib/postgresql/data"]}, ["all"], ["other"]),
+        ({"db": "db"}, {"state": "absent"}, ["all"], []),
+        ({"db": "db"}, {"state": "stopped"}, ["all"], []),
+        ({"db": "db"}, {"state": "absent"}, ["services"], ["db"]),
+        ({}, {"command": ["pg_dump"]}, ["all"], []),
     ],
 )
-def test_a_service_does_not_start_on_the_database_of_a_container(of_container, of_service, is_refused):
-    entry = {"name": "db", "image": "postgres:17", "mounts": ["db:/var/lib/postgresql/data"]}
+def test_the_manager_learns_which_containers_will_run_a_database(running, entry, tags, places):
+    db = {"name": "db", "image": "postgres:17", "mounts": ["db:/var/lib/postgresql/data"]}
     own = hosts()
-    own["w1"]["swarm_containers"] = [entry | of_container]
-    run = run_of(own, common={"swarm_services": [entry | of_service]})
-    problems = databases_of_containers(run, {"m1": {"services": creating("db")}})
-    assert ["to which container db on w1 writes" in text for text in problems] == [True] * is_refused
+    own["w1"]["live_manager_info"]["_databases"] = running
+    own["w1"]["swarm_containers"] = [] if entry is None else [db | entry]
+    found = container_databases(run_of(own, planning=True, tags=tags), [db]).get("_container_databases", [])
+    assert [(each["name"], each["host"], each["node"][0], each["place"]) for each in found] == [("db", "w1", "n2", each) for each in places]
 
 
 @pytest.mark.parametrize("deploys", [True, False])
