@@ -7,8 +7,10 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from .commits import STACK, Commit, Entry
+from .commits import DATABASE_FOLDER, REPOSITORIES, STACK, Commit, Entry
 from .steps import Step
+
+NAMES = "|".join(REPOSITORIES)
 
 
 @dataclass(frozen=True)
@@ -86,6 +88,7 @@ ADVICE = (
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
+    Advice(r"Use another volume", lambda case: case.changed(mounts={DATABASE_FOLDER: f"{case.name}-own"})),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),
     Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after),
@@ -100,7 +103,7 @@ def followed(output: str, attempt: Attempt, passed: Commit) -> Attempt:
     for problem in problems_in(output):
         found = [(match, advice) for advice in ADVICE for match in re.finditer(advice.pattern, problem)]
         found.sort(key=lambda pair: (attempt.step.accepts and not pair[1].accepts, pair[0].start()))
-        names = re.findall(r"\b(?:service|container) (web|db|mail|tool|shop_\w+)|\((web|db|mail|tool|shop_\w+)\)", problem)
+        names = re.findall(rf"\b(?:service|container) ({NAMES})\b|\(({NAMES})\)", problem)
         for match, advice in found[:1]:
             attempt = advice.follow(Case(attempt, problem, "".join(names[0]) if names else "", passed), *match.groups())
     return attempt

@@ -17,6 +17,9 @@ REGISTRY = "10.97.0.1:5000"
 STACK = "shop"
 NEIGHBOR = "mail"
 CONTAINER = "tool"
+SERVERS = ("store", "store2", "ledger")
+"""These databases have one volume: a container, its next name, and a service."""
+CONTAINERS = (CONTAINER, *SERVERS[:2])
 CONTAINER_NODE = WORKERS[0]
 DATABASE_FOLDER = "/var/lib/postgresql/data"
 REPOSITORIES = {
@@ -27,6 +30,7 @@ REPOSITORIES = {
     "shop_worker": "shop",
     "shop_db": "postgres",
     CONTAINER: "tool",
+    **dict.fromkeys(SERVERS, "postgres"),
 }
 TAGS = ("1", "2", "3", "9")
 """The registry has these of each image. The first build of the last one crashes."""
@@ -37,6 +41,8 @@ HOST_PHASES = ("engine", "host", "firewall", "preflight")
 """A month begins with a swarm that runs, and leaves its hosts as they are."""
 PRIVATE = "private/all.yml"
 """A file that Ansible skips if it is missing, since the inventory only has a link to it."""
+MISSING, MISSPELLED = "missing", "misspelled"
+"""Why it skips this file. It also does so if the name of the link misses that of its group."""
 type Json = dict[str, Any]
 
 
@@ -112,33 +118,33 @@ class Commit:
     def labels(self, node: str) -> frozenset[str]:
         return frozenset(["site", *(["ssd"] if node in self.ssd else ())])
 
-    def write(self, folder: Path, connection: Mapping[str, Json], wait_timeout: int, has_private_file: bool) -> None:
+    def write(self, folder: Path, connection: Mapping[str, Json], wait_timeout: int, gap: str) -> None:
         """Check this commit out. `connection` has the variables with which Ansible reaches each node."""
         files = {
             "inventory/hosts.yml": self._hosts(connection),
             "inventory/group_vars/swarm.yml": {**self._variables(folder), "swarm_wait_timeout": wait_timeout, "swarm_compare_timeout": 10},
             "compose.yml": self._compose(),
             **{f"{role}.yml": [_play(role)] for role in ("services", "stacks", "containers")},
-            **({PRIVATE: {"private_line": "1", "private_label": "a"}} if has_private_file else {}),
+            **({PRIVATE: {"private_line": "1", "private_label": "a"}} if gap != MISSING else {}),
         }
         for name, content in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_text(yaml.dump(json.loads(json.dumps(content)), Dumper=yaml.CSafeDumper, sort_keys=False))
-        (folder / "inventory/group_vars/all.yml").symlink_to(f"../../{PRIVATE}")
+        (folder / "inventory/group_vars" / ("al.yml" if gap == MISSPELLED else "all.yml")).symlink_to(f"../../{PRIVATE}")
 
     def _hosts(self, connection: Mapping[str, Json]) -> Json:
         hosts = {}
         for node in NODES:
             labels = {"site": "{{ private_label | default(omit) }}", **({"ssd": "yes"} if node in self.ssd else {})}
             hosts[node] = {**connection[node], "swarm_labels": labels, "swarm_availability": "drain" if node in self.drained else "active"}
-        if CONTAINER in self.entries:
-            hosts[CONTAINER_NODE]["swarm_containers"] = [self._entry(self.entries[CONTAINER])]
+        if containers := [self._entry(entry) for entry in self.entries.values() if entry.name in CONTAINERS]:
+            hosts[CONTAINER_NODE]["swarm_containers"] = containers
         groups = {"swarm_managers": {"hosts": {MANAGER: hosts.pop(MANAGER)}}, "swarm_workers": {"hosts": hosts}}
         return {"swarm": {"children": groups}}
 
     def _variables(self, folder: Path) -> Json:
         entries = self.entries.values()
-        services = [self._entry(entry) for entry in entries if not entry.in_stack and entry.name != CONTAINER]
+        services = [self._entry(entry) for entry in entries if not entry.in_stack and entry.name not in CONTAINERS]
         if self.patched:
             services.append({"name": self.patched, "env": {**self._entry(self.entries[self.patched])["env"], "PATCHED": "1"}})
         found: Json = {"swarm_services": services}

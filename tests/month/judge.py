@@ -14,8 +14,9 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
+from itertools import combinations
 
-from .commits import CONTAINER, CONTAINER_NODE, PAGE, Commit, Entry, image_of
+from .commits import CONTAINER_NODE, CONTAINERS, PAGE, Commit, Entry, image_of
 from .seen import Ended, Found, Seen, fails
 from .steps import DEPLOYS, Step
 
@@ -47,7 +48,7 @@ class Events:
     off: set[str] = field(default_factory=set)
     crashing: set[str] = field(default_factory=set)
     is_registry_down: bool = False
-    skips_file: bool = False
+    skips_file: str = ""
 
 
 @dataclass
@@ -89,8 +90,8 @@ class Run:
             return list(entries)
         if self.has_stack and step.what != "scale":
             return [entry for entry in entries if entry.in_stack]
-        if step.what == "role" and step.name != CONTAINER:
-            return [entry for entry in entries if not entry.in_stack and entry.name != CONTAINER]
+        if step.what == "role":
+            return [entry for entry in entries if not entry.in_stack and (entry.name in CONTAINERS) == (step.name in CONTAINERS)]
         return [entry for entry in entries if entry.name == step.name]
 
     @property
@@ -128,6 +129,13 @@ def _form(entry: Entry | None) -> Entry | None:
     return entry and replace(entry, tag="", lines=frozenset(), labels={key: value for key, value in entry.labels.items() if key != ABANDON})
 
 
+def _one_server_for_each_database(seen: Seen) -> None:
+    servers = {name: found for name, found in seen.objects.items() if Entry(name).is_database}
+    markers = {name: {marker for process in found.processes for marker in process.markers} for name, found in servers.items()}
+    for one, other in combinations(markers, 2):
+        demand(markers[one].isdisjoint(markers[other]), 1, "two servers run on one database", f"{one} and {other}")
+
+
 class Judge:
     def __init__(self, events: Events) -> None:
         self._events = events
@@ -148,6 +156,7 @@ class Judge:
     def any_run(self, run: Run) -> None:
         """Judge what holds whatever the exit code."""
         self._nothing_is_gone(run)
+        _one_server_for_each_database(run.after)
         for name, found in run.after.objects.items():
             self._keeps_its_data(run, name, found)
         waited_for = [name for name, found in run.after.objects.items() if run.has_changed(name) and not found.works]
@@ -237,10 +246,10 @@ class Judge:
         is_way_back = run.step.what == "rollback" and not (run.has_worked(entry.name) or events.off or run.before.drained)
         if builds & events.lost and starts_tasks and not is_way_back:
             yield False
-        homes = {CONTAINER_NODE} if entry.name == CONTAINER else past.homes
+        homes = {CONTAINER_NODE} if entry.name in CONTAINERS else past.homes
         if homes & events.off or (entry.needs_ssd and not run.commit.ssd - events.off - run.after.drained and (events.off or not is_same)):
             yield is_same
-        if entry.name != CONTAINER and homes & (run.after.drained | run.commit.drained) and not is_same:
+        if entry.name not in CONTAINERS and homes & (run.after.drained | run.commit.drained) and not is_same:
             yield False
 
     def _is_unchanged(self, run: Run, entry: Entry) -> bool:
@@ -299,7 +308,7 @@ class Judge:
     def _builds_of_image(self, run: Run, entry: Entry, image: str) -> set[str]:
         past, pushed = self._past[entry.name], self._events.builds[image]
         newest, kept = {pushed[-1]}, past.builds.get(image, set())
-        if entry.name == CONTAINER:
+        if entry.name in CONTAINERS:
             # a container knows only the name of its image
             return kept if past.image == image else set(pushed)
         before = run.before.objects.get(entry.name)
@@ -320,7 +329,7 @@ class Judge:
         if way not in DEPLOYS and not before:
             return
         demand(found, rule, "an entry has no object", name)
-        is_stopped = name != CONTAINER and (
+        is_stopped = name not in CONTAINERS and (
             self._past[name].homes & run.after.drained or (entry.needs_ssd and run.commit.ssd <= run.after.drained)
         )
         # a deploy of the other services of a stack passes beside one that was broken, and so does an operation that leaves it out

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from .advice import Attempt, followed
-from .commits import CONTAINER, HOST_PHASES, STACK, TAGS, Command, Commit, Entry, image_of
+from .commits import CONTAINERS, HOST_PHASES, STACK, TAGS, Command, Commit, Entry, image_of
 from .judge import Events, Judge, Run
 from .seen import Seen, World
 from .steps import BAD_TAG, DEPLOYS, RUNS, Plot, Step, edited
@@ -45,14 +45,15 @@ class Month:
         self._world, self._folder, self._connection, self._tell = world, folder, connection, tell
         self._events = Events()
         self._judge = Judge(self._events)
-        self._checked_out: tuple[Commit, bool] | None = None
+        self._checked_out: tuple[Commit, str] | None = None
         self._seen = world.look()
         self.outcomes: list[Outcome] = []
 
     def live(self, plot: Plot) -> None:
         """Raises Violation."""
         self._commit = self._passed = plot.first
-        for image in dict.fromkeys(image_of(name, tag) for name in plot.first.entries for tag in TAGS):
+        names = [*plot.first.entries, *(step.name for step in plot.steps if step.what == "add")]
+        for image in dict.fromkeys(image_of(name, tag) for name in names for tag in TAGS):
             self._push(image, "bad" * image.endswith(BAD_TAG))
         for step in plot.steps:
             self._tell(f"==> {step}")
@@ -81,7 +82,7 @@ class Month:
     def _happens(self, step: Step) -> bool:
         """Let an event happen, unless it does not apply."""
         events, world, entry = self._events, self._world, self._commit.entries.get(step.name)
-        is_service = step.name in self._seen.objects and step.name != CONTAINER
+        is_service = step.name in self._seen.objects and step.name not in CONTAINERS
         match step.what:
             case "push" if entry and not events.is_registry_down:
                 self._push(entry.image, step.value)
@@ -105,7 +106,7 @@ class Month:
                 events.crashing.add(step.name)
                 world.switch_crash(step.name, True)
             case "skip-file":
-                events.skips_file = True
+                events.skips_file = step.value
             case "repair":
                 self.repair()
             case _:
@@ -121,19 +122,19 @@ class Month:
             self._world.switch_node(events.off.pop(), False)
         while events.crashing:
             self._world.switch_crash(events.crashing.pop(), False)
-        events.is_registry_down = events.skips_file = False
+        events.is_registry_down, events.skips_file = False, ""
 
     def _command(self, attempt: Attempt) -> Command | None:
         """Return None if the run would have nothing to work on."""
         step, entries = attempt.step, attempt.commit.entries
         in_stack, has_stack = Entry(step.name).in_stack, any(entry.in_stack for entry in entries.values())
         selection = f"stack={STACK}" if in_stack or not step.name else f"service={step.name}"
-        is_service = step.name in entries and step.name in self._seen.objects and step.name != CONTAINER
+        is_service = step.name in entries and step.name in self._seen.objects and step.name not in CONTAINERS
         match step.what:
             case "site":
                 return Command("meshwork.swarm.site", attempt.extra, HOST_PHASES)
             case "role":
-                return Command(f"{'stacks' if in_stack else 'containers' if step.name == CONTAINER else 'services'}.yml", attempt.extra)
+                return Command(f"{'stacks' if in_stack else 'containers' if step.name in CONTAINERS else 'services'}.yml", attempt.extra)
             case "pipeline" if any(map(attempt.commit.follows_variable, entries.values())):
                 return Command(
                     "meshwork.swarm.stack", (selection, json.dumps({"stack_options": {"env": {"TAG": step.value}}}), *attempt.extra)
@@ -149,7 +150,7 @@ class Month:
         if self._checked_out != (commit, self._events.skips_file):
             self._checked_out = commit, self._events.skips_file
             folder = self._folder / f"checkout{next(_checkouts)}"
-            commit.write(folder, self._connection, self._world.wait_timeout, not self._events.skips_file)
+            commit.write(folder, self._connection, self._world.wait_timeout, self._events.skips_file)
             current.unlink(missing_ok=True)
             current.symlink_to(folder)
         return current.resolve()

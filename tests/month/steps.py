@@ -7,7 +7,21 @@ import random
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from .commits import CONTAINER, DATABASE_FOLDER, NEIGHBOR, PAGE, PORTS, REPOSITORIES, TAGS, Commit, Entry
+from .commits import (
+    CONTAINER,
+    CONTAINERS,
+    DATABASE_FOLDER,
+    MISSING,
+    MISSPELLED,
+    NEIGHBOR,
+    PAGE,
+    PORTS,
+    REPOSITORIES,
+    SERVERS,
+    TAGS,
+    Commit,
+    Entry,
+)
 from .seen import NODES, WORKERS
 
 DEPLOYS = ("site", "stack", "service", "pipeline", "role")
@@ -53,6 +67,8 @@ def edited(commit: Commit, step: Step) -> Commit | None:
             return replace(commit, drained=frozenset())
         case "label":
             return replace(commit, ssd=commit.ssd | {step.name})
+        case "add":
+            return replace(commit, entries={**commit.entries, step.name: Entry(step.name, mounts={DATABASE_FOLDER: SERVERS[0]})})
         case "secret":
             return replace(commit, secret=f"password-{step.value}")
         case (
@@ -75,8 +91,8 @@ def _with_edit(commit: Commit, entry: Entry, step: Step) -> Commit:
     values = {
         "line": {"lines": entry.lines | {step.value}},
         "unline": {"lines": frozenset(sorted(entry.lines)[1:])},
-        "replicas": {"replicas": int(step.value)} if step.what == "replicas" and entry.name != CONTAINER else {},
-        "start-first": {"starts_first": entry.name != CONTAINER},
+        "replicas": {"replicas": int(step.value)} if step.what == "replicas" and entry.name not in CONTAINERS else {},
+        "start-first": {"starts_first": entry.name not in CONTAINERS},
         "check": {"check": step.value} if entry.name in PORTS else {},
     }
     return commit.changed(entry.name, **values.get(step.what, {"mounts": _mounts(entry, step)}))
@@ -118,8 +134,14 @@ class _Drawing:
         kinds = self._chance.sample(known, 2)
         steps = [Step("push", self._hero, "bad")] if self._sometimes(0.06) else []
         steps.append(self._run("site"))
+        first_episode = len(steps)
         for _episode in range(episodes):
             steps += self._chance.choice(kinds)(self._name())
+        # these are drawn last, so that a seed keeps the steps with which it has found a fault
+        gap = self._one(MISSING, MISSPELLED)
+        steps = [replace(step, value=gap) if step.what == "skip-file" else step for step in steps]
+        if self._sometimes(0.12):
+            steps[first_episode:first_episode] = self._second_server()
         return Plot(self._first, steps)
 
     def _sometimes(self, share: float = 0.5) -> bool:
@@ -144,7 +166,7 @@ class _Drawing:
         if entry.is_database:
             return replace(entry, mounts={DATABASE_FOLDER: "db"}, needs_ssd=self._sometimes(0.3))
         volume = "uploads" if entry.in_stack else name
-        if name == CONTAINER:
+        if name in CONTAINERS:
             return replace(entry, mounts=self._one({}, {"/data": volume}))
         mounts = self._one({}, {}, {}, {}, *[{"/data": volume}] * 4, {"/data": "/srv/files"}, {"/data": ""})
         return replace(
@@ -160,7 +182,7 @@ class _Drawing:
         return Step(what, name, value, accepts=self._sometimes(), twice=self._sometimes(0.3))
 
     def _deploy(self, name: str) -> Step:
-        own = "role" if name == CONTAINER else "stack" if Entry(name).in_stack else "service"
+        own = "role" if name in CONTAINERS else "stack" if Entry(name).in_stack else "service"
         way = self._one("site", "site", own, own, own, "role")
         return self._run(way, "" if way in ("site", "stack") else name)
 
@@ -252,6 +274,16 @@ class _Drawing:
             yield self._small_edit(name)
         yield self._deploy(name)
         yield Step("repair")
+
+    def _second_server(self) -> Iterator[Step]:
+        """A database container gets another name, or a service on its volume."""
+        first, second = SERVERS[0], self._one(*SERVERS[1:])
+        yield Step("add", first)
+        yield self._deploy(first)
+        if second in CONTAINERS or self._sometimes():
+            yield Step("delete", first)
+        yield Step("add", second)
+        yield replace(self._deploy(second), accepts=False)
 
     def _operation(self, name: str) -> Iterator[Step]:
         what = self._one("rollback", "rollback", "restart", "adopt")

@@ -67,13 +67,16 @@ LAYOUTS = {
     "import": {"plays/play.yml": [{"import_playbook": "other.yml", "vars": {NAME: EDITED}}], "plays/other.yml": [PLAY]},
     "beside the playbook": {"plays/group_vars/all.yml": {NAME: EDITED}},
     "skipped file": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/m1.yml": None},
+    "misspelled host": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/mm1.yml": {NAME: ORIGINAL}},
+    "misspelled group": {OF_INVENTORY: {NAME: EDITED}, "inventory/group_vars/we.yml": {NAME: ORIGINAL}},
     "another inventory": {OF_INVENTORY: {"other": 1}},
 }
 """The files of each origin. None is a link without a target."""
-IN_SITE = ("inventory", "-e", "import", "skipped file", "another inventory")
+IN_SITE = ("inventory", "-e", "import", "skipped file", "misspelled host", "misspelled group", "another inventory")
 FIRST = {"task": {NAME: EDITED}, "inventory": {NAME: EDITED}, "has_gap": False}
 FULL = ("A", "B")
-EDITS = {"omit": (), "shorten": ("A",), "replace": ("C",)}
+EDITS = {"omit": (), "shorten": ("A",), "replace": ("C",), "bare": None}
+"""The parts that an edit leaves. A bare variable has its name, and no value."""
 
 
 @pytest.fixture(scope="module")
@@ -82,7 +85,8 @@ def origins(ansible, tmp_path_factory):
     found = {}
     for origin, layout in LAYOUTS.items():
         folder = tmp_path_factory.mktemp("origin")
-        usual = {"inventory/hosts.yml": {"swarm_managers": {"hosts": {"m1": None}}}, OF_INVENTORY: {NAME: ORIGINAL}}
+        groups = {name: {"hosts": {"m1": None}} for name in ("swarm_managers", "web")}
+        usual = {"inventory/hosts.yml": groups, OF_INVENTORY: {NAME: ORIGINAL}}
         files = {**usual, "plays/play.yml": [PLAY], "extra.yml": {"other": 1}, "plays/action_plugins/probe.py": PROBE, **layout}
         for name, content in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -107,8 +111,11 @@ class Kind(Host):
         super().__init__(run_module)
         self.folder = folder
 
+    def edited(self, parts):
+        return None if parts is None else self.value(parts)
+
     def run_origin(self, seen, parts, in_site):
-        values = {ORIGINAL: self.value(FULL), EDITED: self.value(parts), "{{ indirect }}": trust_as_template("{{ indirect }}")}
+        values = {ORIGINAL: self.value(FULL), EDITED: self.edited(parts), "{{ indirect }}": trust_as_template("{{ indirect }}")}
         task, inventory = (
             {name.replace(NAME, self.variable): values[marker] for name, marker in seen[side].items()} for side in ("task", "inventory")
         )
@@ -245,13 +252,16 @@ def test_only_the_whole_inventory_removes_what_it_has_set(origins, run_module, t
         things.run_origin(FIRST, FULL, in_site=True)
     assert things.parts() == (set() if history == "new" else set(FULL))
 
-    if origin == "module":
-        things.module(things.value(parts))
-    else:
+    before = things.parts()
+    if origin != "module":
         things.run_origin(origins[origin], parts, origin in IN_SITE)
+    elif parts is not None:
+        things.module(things.value(parts))
 
-    empties_stack = kind is Stack and "A" not in parts
-    if history == "new":
+    empties_stack = kind is Stack and "A" not in (parts or ())
+    if parts is None:
+        assert things.parts() == before
+    elif history == "new":
         assert things.parts() == (set() if origin == "another inventory" else set(parts))
     elif (origin, history) == ("inventory", "ours") and not empties_stack:
         assert things.parts() == set(parts)
