@@ -7,6 +7,8 @@
 import json
 from typing import Any
 
+from fakes import containers
+
 from plays.hosts import Swarm
 from plays.scenarios import TREE, Stage, play_scenario
 from plays.test_harmless_plays import play, pytestmark, role  # noqa: F401
@@ -58,12 +60,12 @@ def lose_the_lines_of_networks(stage: Stage) -> dict[str, Any]:
     variables = {
         **SWARM,
         "swarm_networks": networks,
-        "swarm_containers": [{"name": "agent", "image": "agent:1", "exact": False}],
         "swarm_attachments": "{{ [{'container': 'agent', 'network': 'front'}] + more | default([]) }}",
         "attachments_exclusive": True,
         "swarm_stacks": [{"name": "shop", "files": ["compose.yml"], "prune": True, "keep_previous": False}],
     }
     with stage.hosts(workers=()):
+        containers.add(stage.swarm.engines["node1"], "agent")
         stage.write("compose.yml", {"services": {"web": {"image": "shop:1", "networks": ["old"]}}, "networks": {"old": {}}})
         stage.write("private/node1.yml", {"more": [{"container": "agent", "network": "back"}]})
         (stage.project / "host_vars").mkdir()
