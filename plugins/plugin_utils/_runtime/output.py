@@ -137,7 +137,8 @@ def _printed_once(task: Any, result: Json, variables: Json) -> Json:
     in_result = _callback_shows(message)
     if not in_result and not isinstance(message, str):
         return result
-    error = short_error(result, "See below." if in_result else str(message))
+    # the line [ERROR] points nowhere, since the details can be above it or below it
+    error = short_error(result, "" if in_result else str(message))
     if error is None:
         return result
     result = {**result, "exception": error}

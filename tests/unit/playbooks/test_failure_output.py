@@ -47,6 +47,13 @@ def test_a_failed_release_is_printed_once(play, failing_release, monkeypatch, re
     assert options["_inventory"] == {"m1": ["id-m1", hostname("m1"), "10.97.0.11"]}
 
 
+def test_a_refused_plan_does_not_point_below_its_problems(play):
+    plans = {"m1": {"services": {"problems": ["service web: it cannot work."]}}}
+    done = play("service", {"m1": Node("manager")}, service="web", plans=plans, **WEB)
+    problems, error, rest = done.output.partition("[ERROR]: Task failed: Action failed.\n")
+    assert error and "it cannot work" in problems and "below" not in rest, done.output
+
+
 def test_the_play_of_a_user_can_rescue_with_the_message(play, failing_release, tmp_path):
     block = [{"ansible.builtin.import_role": {"name": "meshwork.swarm.services"}}]
     rescue = [{"ansible.builtin.assert": {"that": "'task 1 starting on m1' in ansible_failed_result.msg"}}]
