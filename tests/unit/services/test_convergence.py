@@ -55,6 +55,13 @@ def test_progress_line_shows_running_starting_and_failed_tasks(tasks: list[dict[
     assert progress(service(), tasks, NODES).line == line
 
 
+def test_the_progress_of_an_update_counts_the_old_tasks() -> None:
+    old = [task("running", slot, Spec={**TEMPLATE, "ContainerSpec": {"Image": "meshwork-lab:0"}}) for slot in (1, 2)]
+    found = progress(service(), [*old, task("starting", 1, "n2")], NODES)
+    assert found.line == "web 0/2 running, 1 starting (node2), 2 old tasks still run"
+    assert progress(service(), [old[1], task("running", 1)], NODES).summary == "service web: 1 of 2 tasks running, 1 old task still runs"
+
+
 def test_task_counts_after_the_monitor_time() -> None:
     tasks = [task("running", 1), task("running", 2)]
     started = progress(service(), tasks, NODES, clock=NOW)

@@ -123,7 +123,7 @@ class Progress:
         """The service on a terminal: "web 3/5 running, 1 starting (node2), 1 failed (node1: No such image: shop:2)"."""
         if self.overruled:
             return f"{self.name}: another client has {self.overruled}"
-        parts = [f"{self.name} {self.running}/{self.requested} {self._state}", *self.stages]
+        parts = [f"{self.name} {self.running}/{self.requested} {self._state}", *self.stages, self._old]
         if self.failed and self.failure:
             parts.append(f"{self.failed} failed ({self.failure})")
         if self.health:
@@ -132,6 +132,13 @@ class Progress:
         if self.stalled and not self.ended:
             parts.append("no progress (set failure_timeout to end such a wait earlier)")
         return ", ".join(filter(None, [*parts, self.closed]))
+
+    @property
+    def _old(self) -> str:
+        """Without this, "0/3 running" would read like an outage."""
+        if not self.old or self.done:
+            return ""
+        return "1 old task still runs" if self.old == 1 else f"{self.old} old tasks still run"
 
     @property
     def _update(self) -> str:
@@ -149,7 +156,7 @@ class Progress:
         if self.overruled:
             return f"service {self.name}: another client has {self.overruled}"
         text = f"service {self.name}: {self.running} of {self.requested} tasks {self._state}"
-        return f"{text}, {self._update}" if self._update else text
+        return ", ".join(filter(None, [text, self._old, self._update]))
 
     def __str__(self) -> str:
         text = self.summary
