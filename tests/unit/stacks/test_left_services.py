@@ -125,11 +125,13 @@ def test_a_part_of_a_stack_can_remove_a_setting_and_keep_the_other_services(shop
 
 def test_the_files_take_nothing_from_a_service_of_the_cli_without_consent(shop):
     deploy_with_cli(shop)
-    assert shop.run_module("services", shop.engine, {"services": [{"name": "shop_worker", "stack": "shop", "env": {"A": "b"}}]})["changed"]
+    assert shop.run_module("services", shop.engine, {"services": [{"name": "shop_worker", "stack": "shop", "env": {"A": "b-value"}}]})[
+        "changed"
+    ]
     with pytest.raises(AssertionError):
         shop.deploy("1")
     (problem,) = shop.plans["stack_services"]["problems"]
-    assert "would remove settings from its env." in problem
+    assert "would remove settings from its env (A removed)." in problem and "b-value" not in problem
     shop.entry["prune"] = True
     assert "A removed" in str(shop.deploy("1")["steps"])
 

@@ -26,7 +26,18 @@ from ..local_data.data_steps import left_data
 from ..spec.local_data import AWAITS_LABEL, is_pinned
 from ..spec.model import SERVICE, own_options
 from ..spec.spec import all_options, service_spec
-from ..spec.takeover import DEFINED_BY, INCOMPLETE, MEND_INVENTORY, OF_INVENTORY, OTHER_STACK, PART, STACK, shortened, takeover_problems
+from ..spec.takeover import (
+    DEFINED_BY,
+    INCOMPLETE,
+    MEND_INVENTORY,
+    OF_INVENTORY,
+    OTHER_STACK,
+    PART,
+    STACK,
+    lost_settings,
+    shortened,
+    takeover_problems,
+)
 from .model import RequestedServices, Services
 from .returns import is_part_of_failure, is_return
 
@@ -99,7 +110,7 @@ def check_takeover(
     losses = [change for change in differing if change.option in omitted or shortened([change])]
     if of_stack and losses:
         cause = "are not those of an entry in the inventory" if definer == OTHER_STACK else "define it for the first time"
-        reason = f"these files {cause}, and would remove settings from its {', '.join(loss.option for loss in losses)}"
+        reason = f"these files {cause}, and would remove settings from its {lost_settings(losses)}"
         fix = (
             "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack for one run"
         )

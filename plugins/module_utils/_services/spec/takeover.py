@@ -49,16 +49,21 @@ def _loses(change: Difference) -> bool:
     return len(change.found) > len(requested)
 
 
+def lost_settings(losses: Sequence[Difference]) -> str:
+    """Return what a run would remove, in the words of a plan: "env (RELEASE removed), labels (backup removed)"."""
+    return ", ".join(loss.change for loss in losses)
+
+
 def takeover_problems(where: str, noun: str, definer: str, losses: Sequence[Difference]) -> list[Problem]:
     """Return the refusal of an entry that would remove something, with the options to paste into it."""
     if not losses:
         return []
+    if definer == INCOMPLETE:
+        return [Problem(where, f"the run would remove settings from its {lost_settings(losses)}", MEND_INVENTORY)]
     options: Json = {}
     for loss in losses:
         *parents, name = loss.option.split(".")
         nested(options, parents)[name] = loss.found
-    if definer == INCOMPLETE:
-        return [Problem(where, f"the run would remove settings from its {', '.join(options)}", MEND_INVENTORY)]
     lines = ", ".join(f"`{name}: {json.dumps(value)}`" for name, value in options.items())
     hidden = f" (`docker {noun} inspect` shows the hidden values)" if HIDDEN in lines else ""
     cause, duration = f"defines the whole {noun} for the first time", " for one run"
