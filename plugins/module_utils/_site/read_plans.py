@@ -18,7 +18,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from .._base.core.context import split
 from .._base.core.errors import EngineUnreachable, MissingLibrary, NoLeader, NotReady, SwarmError
 from .._base.core.item import Item
-from .._base.core.plan import Step, planned, returned_effects
+from .._base.core.plan import Step, capped, planned, returned_effects
 from .._base.core.read_placeholders import with_current_values
 from .._base.core.table import write
 from .._base.core.work import Module, Outcome
@@ -238,7 +238,7 @@ def _plan(name: str, module: Module, options: Mapping[str, Any], engine: Any, ph
     return {
         **shown,
         "steps": [step.shown() for step in plan.steps],
-        "problems": [str(problem) for problem in plan.problems],
+        "problems": [str(problem) for problem in capped(plan.problems)],
         "warnings": list(plan.warnings),
         "faults": [str(fault) for fault in plan.faults],
         **({"notes": list(plan.notes)} if plan.notes else {}),

@@ -13,7 +13,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ...module_utils._backups.schedules.model import parse_backups
 from ...module_utils._base.core.context import split
 from ...module_utils._base.core.errors import EntryPlace, SwarmError, place_of
-from ...module_utils._base.core.plan import Plan
+from ...module_utils._base.core.plan import Plan, capped
 from ...module_utils._base.core.table import Json, parse
 from ...module_utils._base.engine.client import OPEN_ENGINE
 from ...module_utils._cluster.membership.apply_manager import ASSUMED
@@ -105,8 +105,8 @@ def module_messages(module: str, options: Json, current: Any = None) -> Messages
     # it is about a deploy, and not about the inventory
     warnings = [warning for warning in result.warnings if warning != ASSUMED]
     # a run fails for a fault, too
-    problems = [str(problem) for problem in (*result.problems, *result.faults) if not _needs_existing(place_of(problem.item), params)]
-    return Messages(problems, warnings)
+    problems = [problem for problem in (*result.problems, *result.faults) if not _needs_existing(place_of(problem.item), params)]
+    return Messages([str(problem) for problem in capped(problems)], warnings)
 
 
 def _needs_existing(place: EntryPlace | None, params: Json) -> bool:

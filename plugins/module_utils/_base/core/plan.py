@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from enum import Enum
 from typing import Any, Generic, TypedDict, TypeVar
@@ -14,6 +15,7 @@ from typing import Any, Generic, TypedDict, TypeVar
 from .errors import about, sentence
 
 State = TypeVar("State")
+MAX_PROBLEMS = 100
 EFFECTS = "_effects"
 ROUTE_LABELS = "io.meshwork.edge."
 
@@ -99,6 +101,22 @@ class Problem:
 
     def __str__(self) -> str:
         return about(self.item, f"{sentence(self.reason, capital=False)} {sentence(self.fix)}")
+
+
+def capped(problems: Iterable[Problem]) -> list[Problem]:
+    """Return the problems to show: each once, and of one item only the first ones and the number of the others."""
+    unique = {str(problem): problem for problem in problems}.values()
+    totals = Counter(problem.item for problem in unique)
+    seen: Counter[str] = Counter()
+    shown = []
+    for problem in unique:
+        seen[problem.item] += 1
+        if seen[problem.item] <= MAX_PROBLEMS:
+            shown.append(problem)
+        elif seen[problem.item] == totals[problem.item]:
+            reason = f"{totals[problem.item] - MAX_PROBLEMS} of its problems are not shown"
+            shown.append(Problem(problem.item, reason, f"Correct the first {MAX_PROBLEMS}, and run again"))
+    return shown
 
 
 def empty_exclusive_list(kind: str, kept: Sequence[Any], removed: Sequence[str]) -> tuple[Problem, ...]:

@@ -19,7 +19,7 @@ from .apply_lock import locked, take_all
 from .context import Context
 from .errors import EngineError, EngineUnreachable, Interrupted, NoControl, NoLeader, NotReady, OutOfSequence, SwarmError, sentence
 from .lock_holder import Offer
-from .plan import Problem, Step, returned_effects
+from .plan import Problem, Step, capped, returned_effects
 from .progress import Watch
 from .read_controller import Controller
 from .read_inventory import HOSTS
@@ -100,7 +100,7 @@ def _attempt(work: Reconciliation[State], checking: bool, outcome: Outcome) -> b
 
 
 def _check(problems: Sequence[Problem], names_options: bool = False) -> None:
-    lines = [str(problem) for problem in problems]
+    lines = [str(problem) for problem in capped(problems)]
     options = sorted({problem.planned_option for problem in problems} - {""})
     if options and names_options:
         lines.append(f"In check mode, an earlier task creates nothing. List its objects in {' and '.join(options)}.")

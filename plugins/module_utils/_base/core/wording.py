@@ -18,6 +18,7 @@ COMMANDS = frozenset(("command", "args", "entrypoint", "test"))
 NAMES = ("name", "target", "url", "subnet")
 """The options that name an entry of a list, such as a network or a mount."""
 LISTS = (list, tuple)
+SHOWN_CHARACTERS = 100
 SHOWN_NAMES = 3
 
 
@@ -43,6 +44,11 @@ def value_text(value: Any, option: str = "") -> str:
     if isinstance(value, LISTS):
         return " and ".join(map(_entry_text, value))
     return " ".join(_pairs(value)) if isinstance(value, Mapping) else _word(value)
+
+
+def quoted(text: str) -> str:
+    """Format the user's text for a message. Its beginning is enough to find it."""
+    return repr(text[:SHOWN_CHARACTERS] + "..." if len(text) > SHOWN_CHARACTERS else str(text))
 
 
 def _word(value: Any, spaces: bool = False) -> str:

@@ -19,6 +19,7 @@ from ..._base.core.errors import about
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, differences, dig, write
+from ..._base.core.wording import quoted
 from ..._cluster.nodes.model import hostname, name_and_hostname, node_name, takes_tasks
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
@@ -378,7 +379,9 @@ def declaration_problems(item: Item, spec: Document, current: Item | None) -> li
     """Refuse new entries of a label that name no mount. A misspelled entry would leave the mount local data."""
     fix = "Use the name of a volume, a folder of the host or a path in the container, separated by commas"
     # the folder of a database without a volume is no mount
-    unknown = [(label, name) for label, name in unknown_declarations(spec) if name != Files(spec).folder]
+    folder = Files(spec).folder
+    unknown = [(label, name) for label, name in unknown_declarations(spec) if name != folder]
     before = current.document["Spec"] if current else {}
-    new = [(label, name) for label, name in unknown if name not in label_entries(before, label)]
-    return [Problem(item.where, f"the label {label} has {name!r}, which is no mount of it", fix) for label, name in new]
+    earlier = {label: set(label_entries(before, label)) for label in dict(unknown)}
+    new = [(label, name) for label, name in unknown if name not in earlier[label]]
+    return [Problem(item.where, f"the label {label} has {quoted(name)}, which is no mount of it", fix) for label, name in new]

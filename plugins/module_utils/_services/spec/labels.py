@@ -10,6 +10,7 @@ import difflib
 
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, dig
+from ..._base.core.wording import quoted
 from ..._networks.connectivity.untested_ports import LABEL as UNTESTED_LABEL
 from ..._networks.connectivity.untested_ports import parse_entries
 from ..http_checks.model import LABEL as CHECK_LABEL
@@ -62,7 +63,7 @@ def label_problems(where: str, spec: Document) -> list[Problem]:
         problems.append(Problem(where, f"its check cannot be sent: {invalid}", "correct the label, or remove it"))
     for entry, ports in parse_entries(labels.get(UNTESTED_LABEL, "")).items():
         if not ports:
-            reason = f"the label {UNTESTED_LABEL} has {entry!r}, which is no port"
+            reason = f"the label {UNTESTED_LABEL} has {quoted(entry)}, which is no port"
             problems.append(Problem(where, reason, "use a list such as 25,8000-8001, or all"))
     return problems
 

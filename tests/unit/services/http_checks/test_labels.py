@@ -72,6 +72,17 @@ def test_the_plan_refuses_a_label_without_effect(run_module, place, word, expect
     assert (result["failed"], result["changed"]) == (True, False) and expected in result["msg"]
 
 
+@pytest.mark.parametrize("word", ["disposable", "untested-ports"])
+def test_a_label_with_many_mistakes_shows_the_first_ones(run_module, word):
+    engine = FakeEngine()
+    run_module("cluster", engine, {})
+    label = ",".join(["x" * 5000, *(f"v{number}" for number in range(499))])
+    entry = {"name": "web", "image": "app:1", "check_image": False, "labels": {f"meshwork.swarm.{word}": label}}
+    lines = run_module("services", engine, {"services": [entry]})["msg"].splitlines()
+    assert len(lines) == 101 and "400 of its problems are not shown" in lines[-1]
+    assert max(map(len, lines)) < 400
+
+
 def test_each_label_in_the_source_is_known():
     sources = (Path(__file__).resolve().parents[4] / "plugins").rglob("*.py")
     assert {name for file in sources for name in re.findall(r'LABEL = "(meshwork\.swarm\.[^"]+)"', file.read_text())} == set(KNOWN)
