@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import time
 from contextlib import suppress
@@ -24,9 +23,10 @@ from ..._base.engine import client
 from ..._base.engine.plain import reading_engine
 from ..._base.system.host import Host
 from ..._base.system.program_copy import lasting_python, outdated_files, remove_old_copies, sources_of
-from ..._base.timers.read_calendar import next_run_after
+from ..._base.timers.read_calendar import next_elapse
 from ..._base.timers.urls import URL_FIX, is_url
-from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, schedule_of
+from ..._services.spec.calendar_event import is_malformed
+from ..._services.spec.schedule import SCHEDULE_LABEL, Service, schedule_of
 from . import apply_run, apply_watch
 from .apply_settings import save_settings
 from .model import (
@@ -88,10 +88,11 @@ class TimersWork(Reconciliation[Timers]):
         bad_schedules = {}
         past_schedules = set()
         for name, timer in wanted_timers(self.requested, current).items():
-            if (name in complete and installed[name] == timer) or not re.fullmatch(CALENDAR_EVENT, timer.schedule):
+            if (name in complete and installed[name] == timer) or is_malformed(timer.schedule):
                 continue
             try:
-                if not next_run_after(timer.schedule, time.time()):
+                # the error quotes the command, so a time in it would make one problem for each manager
+                if next_elapse(timer.schedule) <= time.time():
                     past_schedules.add(timer.schedule)
             except SwarmError as error:
                 bad_schedules[timer.schedule] = str(error)

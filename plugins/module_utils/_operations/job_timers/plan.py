@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -14,10 +13,9 @@ from ..._base.core.item import owned
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
 from ..._networks.definitions.access import TEAM_LABEL
-from ..._services.spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, Service, schedule_of
+from ..._services.spec.calendar_event import EXAMPLES, is_malformed
+from ..._services.spec.schedule import SCHEDULE_LABEL, Service, schedule_of
 from .model import Timer, timer_unit
-
-SCHEDULE_FIX = "Use a calendar event of systemd.time(7), such as '03:00' or 'Sun 05:00'"
 
 
 @dataclass(frozen=True)
@@ -99,7 +97,8 @@ def plan_timers(requested: RequestedTimers, current: Timers) -> Plan[Timers]:
     steps = []
     problems = []
     for name, timer in wanted.items():
-        if name in current.complete and current.installed[name] == timer:
+        # the plan of the service refuses a malformed schedule
+        if (name in current.complete and current.installed[name] == timer) or is_malformed(timer.schedule):
             continue
         mistake = _mistake(timer, current)
         if not mistake:
@@ -127,11 +126,11 @@ def _mistake(timer: Timer, current: Timers) -> Problem | None:
         (job["Spec"]["Name"], schedule_of(job)) for job in current.jobs
     ]
     if is_new and timer.schedule in current.past_schedules:
-        return Problem(f"service {timer.name}", f"its schedule {timer.schedule!r} has no time in the future", SCHEDULE_FIX)
-    if re.fullmatch(CALENDAR_EVENT, timer.schedule) and timer.schedule not in current.bad_schedules:
+        return Problem(f"service {timer.name}", f"its schedule {timer.schedule!r} has no time in the future", EXAMPLES)
+    if timer.schedule not in current.bad_schedules:
         return None
-    reason = current.bad_schedules.get(timer.schedule, "it has other characters")
-    return Problem(f"service {timer.name}", f"systemd refuses the label {SCHEDULE_LABEL}, {timer.schedule!r}: {reason}", SCHEDULE_FIX)
+    reason = current.bad_schedules[timer.schedule]
+    return Problem(f"service {timer.name}", f"systemd refuses the label {SCHEDULE_LABEL}, {timer.schedule!r}: {reason}", EXAMPLES)
 
 
 def _unused_urls(requested: RequestedTimers, current: Timers, wanted: Collection[str]) -> Iterator[Problem]:

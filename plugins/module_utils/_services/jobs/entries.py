@@ -9,7 +9,6 @@ The entry of a job with a schedule becomes a job that starts no task.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -17,9 +16,11 @@ from typing import Any
 from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.table import Values, differences, dig
+from ..._base.core.wording import quoted
 from ..._cluster.nodes.model import engine_of, is_stale
+from ..spec.calendar_event import is_malformed, schedule_fix
 from ..spec.model import JOBS, SERVICE, has_completed, own_options
-from ..spec.schedule import CALENDAR_EVENT, SCHEDULE_LABEL, TIMEOUT_LABEL, schedule_of
+from ..spec.schedule import SCHEDULE_LABEL, TIMEOUT_LABEL, schedule_of
 from ..spec.spec import all_options
 
 NO_HEALTHCHECK = "healthcheck.disable"
@@ -175,10 +176,8 @@ def _mistakes(item: Item, mode: str, labels: Mapping[str, str]) -> Iterator[Prob
         yield Problem(item.where, "total_completions has no effect on a schedule", "Remove it. To pause the job, set `replicas: 0`")
     if any((item.values.get(option) or 0) > 1 for option in COUNTS):
         yield Problem(item.where, "a job with a schedule runs one task", "Remove replicas, total_completions and max_concurrent")
-    # YAML reads 3:00 as the number 180, and five fields are those of cron
-    if not re.fullmatch(CALENDAR_EVENT, schedule) or schedule.isdecimal() or len(schedule.split()) == 5:
-        fix = "Use a calendar event of systemd.time(7) in quotes, such as '03:00' or 'Sun 05:00'"
-        yield Problem(item.where, f"the label {SCHEDULE_LABEL} is {schedule!r}, which is not valid", fix)
+    if is_malformed(schedule):
+        yield Problem(item.where, f"the label {SCHEDULE_LABEL} is {quoted(schedule)}, which is not valid", schedule_fix(schedule))
     timeout = labels.get(TIMEOUT_LABEL, "1")
     if not timeout.isdecimal() or not int(timeout):
-        yield Problem(item.where, f"the label {TIMEOUT_LABEL} is {timeout!r}, which is not valid", "Use a number of seconds above 0")
+        yield Problem(item.where, f"the label {TIMEOUT_LABEL} is {quoted(timeout)}, which is not valid", "Use a number of seconds above 0")

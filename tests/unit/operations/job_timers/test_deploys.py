@@ -142,6 +142,13 @@ def test_a_bad_schedule_is_a_problem_only_in_the_inventory():
     assert ([fault.item for fault in plan.faults], plan.warnings) == (["swarm_job_notifications"], ())
 
 
+def test_a_schedule_of_cron_is_one_problem(deploy):
+    (problem,) = deploy(labels={SCHEDULE_LABEL: "*/2 * * * *"})["msg"].splitlines()
+    assert problem.endswith("'*:0/2'.")
+    plan = plan_timers(RequestedTimers(schedules={"cleanup": "*/2 * * * *"}), Timers(bad_schedules={"*/2 * * * *": "Invalid argument"}))
+    assert (plan.steps, plan.problems) == ((), ())
+
+
 @pytest.mark.parametrize(("jobs", "is_refused"), [([], True), ([listed("once", "2020-01-01")], False)])
 def test_a_time_in_the_past_is_refused_only_for_a_new_schedule(jobs, is_refused):
     plan = plan_timers(RequestedTimers(schedules={"once": "2020-01-01"}), Timers(jobs=jobs, past_schedules=["2020-01-01"]))
