@@ -30,6 +30,8 @@ jobs:
       - run: >-
           ansible-playbook -i inventory.yml meshwork.swarm.site --check --diff -e site_plan_path=plan.json
           -e site_plan_markdown_path="$GITHUB_STEP_SUMMARY" -e site_fail_on_changes=${{ github.event_name == 'schedule' }}
+      - if: github.event_name == 'schedule'
+        run: jq -e 'all(.unlisted[]; .kind != "service" and .kind != "stack")' plan.json
       - uses: actions/upload-artifact@v4
         with: {name: plan, path: plan.json}
 

@@ -44,4 +44,6 @@ drift:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - ansible-playbook -i inventory.yml meshwork.swarm.site --check -e site_fail_on_changes=true
+    - ansible-playbook -i inventory.yml meshwork.swarm.site --check -e site_fail_on_changes=true -e site_plan_path=plan.json
+    - apt-get update && apt-get install --yes jq
+    - jq -e 'all(.unlisted[]; .kind != "service" and .kind != "stack")' plan.json
