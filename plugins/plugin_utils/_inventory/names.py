@@ -127,22 +127,14 @@ ADVICE = {
 """For names of other tools without an option of ours, by an option that shows the kind of the entry."""
 FORMER = {
     "attachments_wanted": "attachments_list",
-    "backup_manager": "backup_node",
-    "backup_require_autolock": "backup_encrypt",
     "firewall_guard": "firewall_block_others",
     "firewall_output_guard": "firewall_block_local_vxlan",
     "networks_allow_encrypted_apart": "networks_skip_encryption_check",
     "networks_services_follow": "swarm_prune_follows",
     "networks_wanted": "networks_list",
-    "readdress_allow_encrypted_apart": "readdress_allow_unencrypted",
-    "recover_host": "recover_node",
-    "recover_patience": "recover_leader_timeout",
-    "restore_host": "restore_node",
     "services_wanted": "services_list",
 }
-"""The variables of versions 1.x, each with the one to write in its place. No run reads them, so none may pass in silence."""
-OF_OPERATIONS = tuple(name for name in FORMER if name.startswith(("backup_", "readdress_", "recover_", "restore_")))
-"""An inventory can have its own variable such as restore_host. So only the role with this prefix refuses it."""
+"""The variables of inventories of 1.x that no other check finds, each with its new name. A run would ignore them in silence."""
 OTHER_CHOICES = {"database": " For another database, such as MySQL, use `command` and `restore_command`."}
 
 

@@ -31,7 +31,7 @@ from ...module_utils._services.volumes import apply as volumes
 from .._compose.options import stack_options
 from .._runtime.known_secrets import learn_contents
 from .facts import OF_ALL_HOSTS
-from .names import FORMER, OF_OPERATIONS, PREFIX, meant_variable
+from .names import FORMER, PREFIX, meant_variable
 from .reader import TEXT, Reader, Spec
 from .source import located, where
 from .template_names import referenced_names
@@ -190,8 +190,7 @@ def unknown_variables(variables: Mapping[str, Any], known: Collection[str], only
     """Return the problems of the unknown variables, or of `only` these."""
     problems = []
     for name, meant in unknown_names(variables, known).items():
-        counts = name not in OF_OPERATIONS if only is None else name in only
-        if counts:
+        if only is None or name in only:
             problems.append(located(where(variables, name), f"{name}: unknown variable. Did you mean {meant}?"))
     return problems
 

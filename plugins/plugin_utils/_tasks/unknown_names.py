@@ -8,7 +8,6 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from .._inventory.facts import OF_ALL_HOSTS
-from .._inventory.names import OF_OPERATIONS
 from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES, unknown_names
 from .._model.run import Run
@@ -22,10 +21,9 @@ def name_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
     """Return a problem for each unknown variable of these hosts that is meant for us. A typo elsewhere stops no operation."""
     hosts = list(dict.fromkeys(hosts))
     if not run.own_play or run.own_play.role not in CHANGING_ROLES:
-        former = [name for name in OF_OPERATIONS if run.roles and name.partition("_")[0] == run.roles[-1]]
-        return run.site.unknown_variables(hosts, only=former) if former and not run.with_plan else []
+        return []
     variables = run.site.variables_of_all(hosts)
-    unknown = {name: meant for name, meant in unknown_names(variables, known_variables()).items() if name not in OF_OPERATIONS}
+    unknown = unknown_names(variables, known_variables())
     if not unknown:
         return []
     values = [value for name, value in variables.items() if name not in OF_ALL_HOSTS]

@@ -30,6 +30,9 @@ def mistakes(command, file="", **options):
 @pytest.mark.parametrize(
     ("command", "fix"),
     [
+        ("backup backup_manager=m1", "backup_node?"),
+        ("recover recover_host=m1", "recover_node?"),
+        ("restore restore_host=m1", "restore_node?"),
         ("restore_volume restore_volume_tset=true", "restore_volume_test?"),
         ("restore_volume restore_test=true", "playbook drill"),
         ("restore_volume restore_volume_drill=true", "playbook drill"),

@@ -66,12 +66,11 @@ def test_the_variables_of_the_user_stop_no_role(play):
     assert "WARNING" not in done.output
 
 
-@pytest.mark.parametrize(("name", "variable"), [("service", "swarm_publised"), ("backup", "backup_manager")])
-def test_a_playbook_refuses_an_unknown_variable_that_it_needs(play, name, variable):
-    hosts = {"m1": Node("manager", variables={variable: [], "swarm_services": entries("web")})}
-    done = play(name, hosts, **({"service": "web"} if name == "service" else {}))
+def test_a_playbook_refuses_an_unknown_variable_that_it_needs(play):
+    hosts = {"m1": Node("manager", variables={"swarm_publised": [], "swarm_services": entries("web")})}
+    done = play("service", hosts, service="web")
     assert (done.returncode, done.changes) == (2, []), done.output
-    assert f"{variable}: unknown variable." in done.text
+    assert "swarm_publised: unknown variable." in done.text
 
 
 def test_a_change_of_the_swarm_notifies_the_first_host(play):
