@@ -22,7 +22,7 @@
         - name: Release the locks
           ansible.builtin.import_tasks: tasks/unlock.yml
         - name: Show what a failed run has applied
-          ansible.builtin.import_tasks: tasks/failure.yml
+          ansible.builtin.import_tasks: ../roles/site/tasks/failure.yml
 
     - name: Show the result
       meshwork.swarm._show:

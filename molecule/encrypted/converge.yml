@@ -7,11 +7,4 @@
   become: true
   gather_facts: false
   roles:
-    - meshwork.swarm.engine
-    - meshwork.swarm.host
-    - meshwork.swarm.firewall
-    - meshwork.swarm.cluster
-    - meshwork.swarm.ingress
-    - meshwork.swarm.networks
-    - meshwork.swarm.services
-    - meshwork.swarm.containers
+    - meshwork.swarm.site

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import R
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable, warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import in_site_of_user, readable, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play import (
     begin_call,
@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play imp
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.site_of_user import site_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
 
@@ -41,6 +42,9 @@ class ActionModule(ActionBase):
             return refusal(self, [incomplete])
         what = DECISIONS[self._task.args["what"]]
         run = current_run(self, variables)
+        is_first_of_site = what is compare_reports and in_site_of_user(variables) and not run.in_site
+        if is_first_of_site and (unsupported := site_problems(self._task, run, variables)):
+            return refusal(self, unsupported)
         result = self._decide(what, run, variables)
         warnings = list(result.pop("warnings", ()))
         problems = list(result.pop("problems", ()))

@@ -11,6 +11,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import LastLines, Outcome
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import without_rescued
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PHASE, SITE_PLAN
@@ -75,6 +76,8 @@ def _lines(value: Any) -> list[str]:
 
 def outcome_of(last: LastLines, run: Run) -> Outcome:
     """Return the outcome of a playbook. Ansible also reaches its last task if only some hosts have failed."""
+    if last is site_outcome:
+        run = without_rescued(run)
     gone = [host for host in run.targeted if host not in run.active]
     planned = run.result(SITE_PLAN)["_planned"] if last is site_outcome else ()
     if run.selection or (last is site_outcome and is_alone(run)):

@@ -6,6 +6,7 @@
 
 from dataclasses import replace
 from typing import Any
+from uuid import uuid4
 
 from ansible.module_utils.secrets import mask_secrets
 from ansible.plugins.action import ActionBase
@@ -16,7 +17,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results, rescued_before_plan, without_rescued
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import NOTHING, scope_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
@@ -29,12 +30,13 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_rol
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import record_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.tasks import LATER
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import hosts_in_limit
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import handles_failure, hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.command_plays import runs_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
     FAULTS,
     count_warnings,
+    in_site_of_user,
     leave_out,
     readable,
     remember,
@@ -42,6 +44,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
+COMPLETED = {"role": "site", "tasks": "completed"}
 RECORD = {"role": "live_manager", "tasks": "applied"}
 """The last file of a run that has a saved plan, or unreachable hosts to name again."""
 
@@ -58,8 +61,11 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         path, checking = self._task.args.get("path") or "", self._task.check_mode
         if self._task.args.get("_applied"):
-            return self._record(current_run(self, task_vars or {}), path)
+            return self._record(without_rescued(current_run(self, task_vars or {})), path)
         run = planning_run(self, task_vars or {})
+        has_rescue = in_site_of_user(task_vars or {}) and handles_failure(self._task)
+        if has_rescue and (failed := rescued_before_plan(run)):
+            return refusal(self, [f"{', '.join(failed)}: the run has failed there, so the plan is incomplete. Nothing was changed."])
         plan = self._with_scope(run, reviews.reviewed_plan(run))
         blocked, maybe_blocked = blocked_edges(run) if "firewall" in plan.roles else ([], [])
         plan = replace(plan, problems=(*plan.problems, *route_problems(run), *blocked), warnings=(*plan.warnings, *maybe_blocked))
@@ -90,14 +96,17 @@ class ActionModule(ActionBase):
         unlisted = unlisted_nodes(run)
         leave_out(isolated_manager(run))
         if not includes:
-            # the playbook ends here, and the summary of the plan is its result
+            # the run ends here, and the summary of the plan is its result
             show_result((), unlisted.open_ports, unlisted.removals)
             if plan.faults:
                 return refusal(self, plan.faults)
         remember(FAULTS, plan.faults)
+        call = str(uuid4()) if includes and has_rescue else ""
+        if call:
+            includes.append(COMPLETED)
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
-        files = {"_includes": includes, SHARED: shared_files(run, includes)}
+        files = {"_includes": includes, "_call": call, SHARED: shared_files(run, includes)}
         kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals], "_notes": [*plan.notes]}
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
 

@@ -53,8 +53,8 @@ def replaced() -> set[str]:
 
 def free_text_variables() -> set[str]:
     """The variables of the inventory, of the roles of site, and of the edge that can hold an address, a path or a URL."""
-    (site,) = load(CHECKOUT / "playbooks" / "site.yml")
-    roles = ["edge", *(tag for task in site["tasks"] for tag in task.get("tags", ()))]
+    (site,) = load(CHECKOUT / "roles" / "site" / "tasks" / "main.yml")
+    roles = ["edge", *(tag for task in site["block"] for tag in task.get("tags", ()))]
     specs = {**VARIABLES, **{name: spec for role in roles for name, spec in variables_by_role().get(role, {}).items()}}
     return {name for name, spec in specs.items() if spec.get("type") not in ("bool", "int", "float") and "choices" not in spec}
 

@@ -44,9 +44,10 @@ def used_variables(text):
 
 
 def test_each_variable_that_a_playbook_uses_has_a_spec():
-    used = {name for path in CHECKOUT.glob("playbooks/*.yml") for name in used_variables(path.read_text())}
+    paths = [*CHECKOUT.glob("playbooks/*.yml"), CHECKOUT / "roles/site/tasks/main.yml"]
+    used = {name for path in paths for name in used_variables(path.read_text())}
     assert {"adopt_path", "site_plan_path", "from"} <= used
-    known = {*VARIABLES, *role_variables(), *playbooks_variables(), *set_by_yaml(), "omit", "item", "hostvars"}
+    known = {*VARIABLES, *role_variables(), *playbooks_variables(), *set_by_yaml(), "omit", "item", "hostvars", "role_path"}
     assert [name for name in used - known if not name.startswith(OF_ANSIBLE)] == []
 
 

@@ -111,8 +111,8 @@ class Run:
     `targeted` are the hosts for which the play was started, `active` those that have not failed. The tags are those of the command line.
     A task is `planning`, or `in_site` as a phase of a plan, or neither. It belongs to one of three kinds of run:
     - A deploy, such as the playbook `stack` or `service`, has the `selection` of its objects. See selection.py.
-    - A role in a play of the user has `own_play`, and no plan. Only a copy of one of our playbooks has `own_play` with the other fields.
-    - `site`, our other playbooks and a module in a task of the user have neither `selection` nor `own_play`.
+    - A single role in a user's play has `own_play`, and no plan. Only a copy of one of our playbooks has `own_play` with the other fields.
+    - `site`, also as a role, our other playbooks and a module in a task of the user have neither `selection` nor `own_play`.
     """
 
     site: Site

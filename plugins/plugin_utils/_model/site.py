@@ -33,9 +33,19 @@ OF_EACH_HOST = ("ansible_", "inventory_", "hostvars", "group_names", "swarm_addr
 
 
 class Site:
-    """All hosts of one swarm. `variables_of` returns the variables of a host, and `first` is a host that knows the groups."""
+    """All hosts of one swarm. `variables_of` returns the variables of a host, and `first` is a host that knows the groups.
 
-    def __init__(self, groups: Mapping[str, Sequence[str]], variables_of: Callable[[str], Variables], first: str) -> None:
+    In a play of the user, `meant_for_us` returns those of the unknown variables that are not the user's own.
+    """
+
+    def __init__(
+        self,
+        groups: Mapping[str, Sequence[str]],
+        variables_of: Callable[[str], Variables],
+        first: str,
+        meant_for_us: Callable[[Mapping[str, Any]], Collection[str]] | None = None,
+    ) -> None:
+        self._meant_for_us = meant_for_us
         self._groups = groups
         self._variables_of = variables_of
         self._first = first
@@ -48,7 +58,7 @@ class Site:
 
     def changed(self, change: Callable[[Variables], Variables]) -> Site:
         """Return the same hosts with other variables."""
-        return Site(self._groups, lambda host: change(self[host]), self._first)
+        return Site(self._groups, lambda host: change(self[host]), self._first, self._meant_for_us)
 
     @cached_property
     def groups(self) -> Groups:
@@ -74,7 +84,10 @@ class Site:
 
     def unknown_variables(self, hosts: Iterable[str], only: Collection[str] | None = None) -> list[str]:
         """Return a message for each variable of these hosts that looks like one of ours, but is none."""
-        return [f"{problem} {HINT}" for problem in unknown_variables(self.variables_of_all(hosts), known_variables(), only)]
+        variables = self.variables_of_all(hosts)
+        if only is None and self._meant_for_us:
+            only = self._meant_for_us(variables)
+        return [f"{problem} {HINT}" for problem in unknown_variables(variables, known_variables(), only)]
 
     def variables_of_all(self, hosts: Iterable[str]) -> dict[str, Any]:
         """Return the variables that any of these hosts has, without the ignored ones."""

@@ -68,6 +68,13 @@ def with_play_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[st
     return ["all" if tag in own else tag for tag in tags]
 
 
+def selecting_tags(tags: Sequence[str], play_tags: Sequence[str]) -> Sequence[str]:
+    """Return the tags of `--tags`. For Ansible, the tag `always` of our tasks wins over a `never` of the user."""
+    if "never" in play_tags:
+        tags = ["all" if tag == "never" else tag for tag in tags if tag not in ("all", "tagged")]
+    return with_play_tags(tags, play_tags)
+
+
 def _misspelled_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
     for tag in sorted(set(tags).difference(TAGS, OF_ANSIBLE)):
         for meant in difflib.get_close_matches(tag, TAGS, 1, 0.8):

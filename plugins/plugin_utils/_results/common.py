@@ -135,6 +135,8 @@ class ShownPlan(Registered, total=False):
     roles: list[str]
     _includes: list[Json]
     _shared: list[Json]
+    _call: str
+    """Below a `rescue`, the ID that each host records when it has completed the plan."""
     _planned: list[str]
     _unplanned: list[str]
     _awaited: dict[str, list[str]]

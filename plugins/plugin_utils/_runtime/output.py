@@ -32,6 +32,7 @@ from .known_secrets import censored_message, with_known_secrets
 from .node_names import with_names
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
+SITE_ROLE = f"{COLLECTION}site"
 OMITTED, WARNINGS, WITHOUT_HOSTS = "omitted", "warnings", "without-hosts"
 FAULTS = "faults"
 """What is wrong although all steps are applied. The result of a task has them under this name, too."""
@@ -218,13 +219,25 @@ def is_ours(variables: Json) -> bool:
 
 
 def our_roles(variables: Mapping[str, Any]) -> list[str]:
-    """Return the role of a task and those that have included it, if they are of this collection."""
-    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
-    return [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
+    """Return the role of a task and those that have included it, if they are of this collection. The role site counts as a playbook."""
+    return [role.removeprefix(COLLECTION) for role in _roles(variables) if role.startswith(COLLECTION) and role != SITE_ROLE]
+
+
+def _roles(variables: Mapping[str, Any]) -> list[str]:
+    return [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
 
 
 def in_our_playbook(variables: Mapping[str, Any]) -> bool:
-    """Return whether the play of a task is one of this collection, also if the user has imported it."""
+    """Return whether a task is part of a run that we lead to its end: one of our playbooks, also an imported one, or the role site."""
+    return SITE_ROLE in _roles(variables) or _is_our_play(variables)
+
+
+def in_site_of_user(variables: Mapping[str, Any]) -> bool:
+    """Return whether a task is part of the role site in a play of the user."""
+    return SITE_ROLE in _roles(variables) and not _is_our_play(variables)
+
+
+def _is_our_play(variables: Mapping[str, Any]) -> bool:
     return Path(variables.get("playbook_dir", "/")).resolve() == PLAYBOOKS
 
 

@@ -22,7 +22,7 @@ from ...module_utils._base.core.lock_holder import HELD
 from .._results.common import LIVE_MANAGER_INFO
 from .._results.objects import STACKS_HOSTS, STACKS_SELECTION
 from .lock_keeper import MODULE, Keeper, LockState
-from .output import warn
+from .output import in_our_playbook, our_roles, warn
 
 COLLECTION = "meshwork.swarm."
 COMMON_TIMEOUT = "swarm_wait_timeout"
@@ -30,7 +30,6 @@ SHARED_ROLES = ("engine", "maintenance", "move_volume", "upgrade")
 """A role that includes one of these passes its own timeout to it."""
 REPAIRING_ROLES = (f"{COLLECTION}mend", f"{COLLECTION}readdress")
 """These must work on a swarm that cannot be locked. `recover` and `restore` ask for no lock."""
-PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 FORKED_CONNECTIONS = ("ssh", "local")
 """These start a program for each command. Two processes cannot share the open socket of another kind of connection."""
 
@@ -54,8 +53,7 @@ def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict
 
 def timeout_name(variables: Mapping[str, Any]) -> str:
     """Return what the user sets to change the option wait_timeout of a task; "" if its role has no such variable."""
-    roles = [variables.get("ansible_role_name", ""), *variables.get("ansible_parent_role_names", ())]
-    ours = [role.removeprefix(COLLECTION) for role in roles if role.startswith(COLLECTION)]
+    ours = our_roles(variables)
     if not ours:
         return "wait_timeout"
     role = ours[-1] if ours[0] in SHARED_ROLES else ours[0]
@@ -70,9 +68,9 @@ def timeout_name(variables: Mapping[str, Any]) -> str:
 def begin_operation(action: Any, variables: Mapping[str, Any]) -> None:
     """Lock the swarm through the manager of this task, until the playbook releases its locks. Raises SwarmError.
 
-    A playbook of the user has no such last task, so there each module locks the swarm for itself.
+    The single roles have no such last task, so there each module locks the swarm for itself.
     """
-    is_ours = Path(variables.get("playbook_dir", "")).resolve() == PLAYBOOKS
+    is_ours = in_our_playbook(variables)
     if not is_ours or action._task.check_mode or action._connection.transport not in FORKED_CONNECTIONS or LockState().path.exists():
         return
     host = action._task.delegate_to or variables["inventory_hostname"]

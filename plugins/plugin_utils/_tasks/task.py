@@ -21,7 +21,7 @@ from .._model.run import SWARM_ROLES, Inventory, Run
 from .._model.site import Site
 from .._model.tasks import ModuleTask
 from .._model.variables import Variables, role_variables
-from .._plan.scope import with_play_tags
+from .._plan.scope import selecting_tags, with_play_tags
 from .._results.common import SITE_DRAINS
 from .._review.gates import GUARDS
 from .._roles.engine_role.restarts import planned_drains
@@ -43,13 +43,14 @@ from .._runtime.applied import note_applied
 from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import FAULTS, UNCHECKED, ActionRun, is_ours, is_printed, our_roles, readable, remember, warn_once
+from .._runtime.output import FAULTS, UNCHECKED, ActionRun, in_site_of_user, is_ours, is_printed, our_roles, readable, remember, warn_once
 from .._runtime.skipped_calls import skipped_calls
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
 from .own_entries import with_only_own_entries
 from .own_play import call_problems, play_warnings, read_own_play, skipping_hosts, step_lines
 from .role_gate import RoleGate, read_gate, read_module_gate
+from .unknown_names import meant_for_us
 from .whole_inventory import module_refusal, role_refusal, without_removals
 
 PHASE = "_phase"
@@ -119,15 +120,17 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
     def template_with(raw: Mapping[str, Any]) -> Callable[[Any], Any]:
         return with_replacements(action._templar.copy_with_new_env(available_variables=raw), lambda _part: UNKNOWN)
 
-    play_tags = action._task.get_play().tags
+    is_role = in_site_of_user(variables)
+    # a task has the tags of its play, and those of the roles, blocks and imports around it
+    play_tags = action._task.tags if is_role else action._task.get_play().tags
     run = Run(
-        site=Site(variables["groups"], variables_of, caller),
+        site=Site(variables["groups"], variables_of, caller, functools.partial(meant_for_us, action._task) if is_role else None),
         host=action._task.delegate_to or caller,
         targeted=targeted,
         active=active,
         check_mode=planning or bool(action._task.check_mode),
         limited=bool(variables.get("ansible_limit")) or len(active) < len(variables["ansible_play_hosts"]),
-        tags=with_play_tags(variables.get("ansible_run_tags") or ("all",), play_tags),
+        tags=selecting_tags(variables.get("ansible_run_tags") or ("all",), play_tags),
         skipped_tags=with_play_tags(variables.get("ansible_skip_tags") or (), play_tags),
         roles=our_roles(variables),
         planning=planning,

@@ -59,14 +59,14 @@ def role_refusal(variables: Mapping[str, Any]) -> str:
     roles = our_roles(variables)
     if not roles or roles[-1] in READING_ROLES or in_our_playbook(variables):
         return ""
-    return _refusal(variables, f"The role {roles[-1]} has changed nothing.")
+    return incomplete_inventory(variables, f"The role {roles[-1]} has changed nothing.")
 
 
 def module_refusal(variables: dict[str, Any], module: str) -> str:
     """Return why the module of a user's task may only plan. Empty if it can make changes."""
     if is_ours(variables) or module.rpartition(".")[2] in READING_MODULES:
         return ""
-    return _refusal(variables, f"The module {module} has not made these changes:")
+    return incomplete_inventory(variables, f"The module {module} has not made these changes:")
 
 
 def without_removals(action: Any, variables: Mapping[str, Any], execute: Callable[[], Json]) -> Json:
@@ -117,7 +117,8 @@ def _is_exact(entry: Any) -> bool:
     return isinstance(entry, Mapping) and boolean(entry.get("exact"), strict=False)
 
 
-def _refusal(variables: Mapping[str, Any], result: str) -> str:
+def incomplete_inventory(variables: Mapping[str, Any], result: str) -> str:
+    """Return the refusal that ends with this `result`. Empty if Ansible has read the whole inventory."""
     problems = _problems(variables)
     return "\n".join([*problems, f"{INCOMPLETE} {result}"]) if problems else ""
 

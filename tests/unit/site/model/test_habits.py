@@ -127,8 +127,8 @@ def test_the_scope_names_what_was_compared(options: dict[str, Any], text: str) -
 
 
 def test_the_playbook_lists_the_tags_of_the_areas() -> None:
-    (play,) = yaml.safe_load((CHECKOUT / "playbooks" / "site.yml").read_text())
-    assert [tuple(task["tags"]) for task in play["tasks"] if "tags" in task] == [scope.TAGS]
+    (tasks,) = yaml.safe_load((CHECKOUT / "roles" / "site" / "tasks" / "main.yml").read_text())
+    assert [tuple(task["tags"]) for task in tasks["block"] if "tags" in task] == [scope.TAGS]
 
 
 def test_a_line_reaches_a_pipe_while_the_process_runs() -> None:

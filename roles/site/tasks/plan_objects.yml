@@ -17,7 +17,8 @@
   vars:
     __site_manager: "{{ query('meshwork.swarm._hosts', 'managers') | first | default(inventory_hostname) }}"
 
-- name: Store the results
+# Python reads the results by these names
+- name: Store the results  # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     site_host_plan: "{{ __site_first.plan }}"
     __live_manager_hosts: "{{ __site_first.compared }}"

@@ -7,4 +7,4 @@
   meshwork.swarm._show:
     outcome: site_outcome
   run_once: true
-  when: ansible_play_hosts | length == 0 and site_plan._includes | default([]) | length > 0
+  when: site_plan._includes | default([]) | length > 0 and (ansible_play_hosts | length == 0 or __site_are_all_rescued | default(false))

@@ -15,7 +15,8 @@
     name: "meshwork.swarm.{{ site_phase.role }}"
     tasks_from: "{{ site_phase.tasks }}"
     rolespec_validate: false
-  loop: "{{ __live_manager_hosts.before_plan }}"
+  # the comparison is missing if a condition of the user is false for the first host
+  loop: "{{ __live_manager_hosts.before_plan | default([{'role': 'live_manager', 'tasks': 'skipped'}]) }}"
   loop_control:
     loop_var: site_phase
     label: "{{ site_phase.tasks }}"

@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the role site checks in a play of the user. The playbook site chooses its own hosts, and checks the rest before its first task."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from ...module_utils._base.core.errors import SwarmError
+from ...module_utils._base.core.wording import list_names
+from .._model.run import Run
+from .._runtime.ansible_internals import hosts_in_limit
+from .command_line import check_extra_variables
+from .whole_inventory import incomplete_inventory
+
+ONE_PLAN = "The role site makes one plan for the whole swarm"
+
+
+def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str]:
+    """Return why the role must not make a plan."""
+    if incomplete := incomplete_inventory(variables, "The role site has changed nothing."):
+        return [incomplete]
+    try:
+        check_extra_variables("site", variables, task.get_loader(), run.site.groups.hosts)
+    except SwarmError as error:
+        return [str(error)]
+    if task.get_play().serial:
+        return [f"{ONE_PLAN}, so it does not support `serial`. Remove `serial` from the play."]
+    return [] if run.site.groups.problems else _host_problems(task, run)
+
+
+def _host_problems(task: Any, run: Run) -> list[str]:
+    allowed = set(hosts_in_limit(task))
+    members = [host for host in run.site.groups.hosts if host in allowed]
+    fix = "Run it on all hosts of the swarm, as with `hosts: swarm`, and use --limit for fewer."
+    if others := sorted(set(run.targeted).difference(members)):
+        return [f"{ONE_PLAN}, and the play has hosts that are in no group of the swarm: {list_names(others)}. {fix}"]
+    if missing := sorted(set(members).difference(run.targeted)):
+        return [f"{ONE_PLAN}, and the play lacks {list_names(missing)}. {fix}"]
+    if skipping := [host for host in run.active if run.info_of(host).get("skipped")]:
+        return [f"{ONE_PLAN}, and its condition is false for {list_names(skipping)}. {fix}"]
+    # only a `rescue` keeps such a host in the play
+    if failed := [host for host in run.active if run.info_of(host).get("failed")]:
+        return [f"{list_names(failed)}: the run has failed there, so the plan would be incomplete. Nothing was changed."]
+    return []
