@@ -13,6 +13,7 @@ ansible:
   cfg:
     defaults:
       callback_result_format: yaml
+      display_included_hosts: false
       display_skipped_hosts: false
       # for a project with a folder roles, for one that is a role, and for installed roles
       roles_path: ${MOLECULE_PROJECT_DIRECTORY}/roles:${MOLECULE_PROJECT_DIRECTORY}/..:~/.ansible/roles

@@ -50,7 +50,8 @@ def render(plan: SitePlan, details: bool = False) -> list[Line]:
     if notes and lines:
         lines.append(BLANK)
     lines += [(note, "cyan") for note in notes]
-    if lines:
+    # a single change needs no space before its summary
+    if lines and (len(changes) != 1 or notes or any(texts for _title, texts, _color in sections)):
         lines.append(BLANK)
     lines.append((summary(plan, details), ""))
     return lines

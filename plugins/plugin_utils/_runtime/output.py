@@ -187,8 +187,6 @@ def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Seq
         ("Ports", take(SILENT_PORTS), "red"),
         ("Next", [_with_command(text) for text in dict.fromkeys([*take(FOLLOWING), *following])], "cyan"),
     )
-    if done:
-        Display().display("")
     for title, lines, color in parts:
         if lines:
             indent = "\n" + " " * len(f"{title}: ")

@@ -2,11 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a user reads with `display_ok_hosts = false` and `display_skipped_hosts = false`."""
+"""What a user reads if the ansible.cfg of Get started hides the tasks."""
+
+import re
 
 import pytest
 
-from .conftest import Node
+from .conftest import CHANGED, CHECKOUT, Node
 from .test_comparison import WEB, successful_work  # noqa: F401 - a fixture
 
 NODES = {"m1": Node("manager"), "w1": Node()}
@@ -14,8 +16,18 @@ NODES = {"m1": Node("manager"), "w1": Node()}
 
 @pytest.fixture(autouse=True)
 def quiet(monkeypatch):
-    monkeypatch.setenv("ANSIBLE_DISPLAY_OK_HOSTS", "false")
-    monkeypatch.setenv("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "false")
+    for name, value in re.findall(r"^(display_\w+) = (\w+)$", (CHECKOUT / "docs/start/get-started.md").read_text(), re.MULTILINE):
+        monkeypatch.setenv(f"ANSIBLE_{name.upper()}", value)
+
+
+@pytest.mark.parametrize("command", ["site", "service -e service=web"])
+def test_a_release_prints_at_most_12_lines(play, command):
+    playbook, *arguments = command.split()
+    nodes = {**NODES, "m1": Node("manager", results={"services": {"changed": True}})}
+    done = play(playbook, nodes, *arguments, plans={"*": {"*": {}, "services": CHANGED}}, **WEB)
+    printed, recap, _counts = done.output.partition("\nPLAY RECAP")
+    assert (done.returncode, bool(recap), "changed: [m1]" in printed, "included:" in printed) == (0, True, True, False), done.output
+    assert len(printed.splitlines()) <= 12, done.output
 
 
 @pytest.mark.parametrize(
