@@ -48,6 +48,8 @@ BYTECODE = "/usr/lib/python3/dist-packages/meshlab_bytecode.pth"
 """Turns on the cache of the lab. Real hosts compile the modules on each run."""
 
 SITE, ROLES, COMMUNITY = "site.yml", "roles", "community.docker"
+SAME_RESULT = "same result"
+"""The second peer: a playbook with community.docker that also limits the logs, closes the ports and waits for its tasks."""
 SITE_COMMAND = ["ansible-playbook", "-i", str(INVENTORY), "playbooks/site.yml"]
 IMAGE = "meshwork-lab:1"
 POOL, POOL_SIZE = "10.30.0.0/16", 24
@@ -58,7 +60,7 @@ RUNS, RUN_SECONDS = 3, 25.0
 REPLAYED = (5, 50, 500)
 """The numbers of hosts whose answers are replayed."""
 LIMITS = (
-    ("whole job, first run", 1, "first", "first", 1.7),
+    ("whole job, first run", 1, "first", "first", 1.6),
     ("whole job, converged", 1, "converged", "converged", 0.35),
     ("only networks and services, converged", 1, "objects", "objects", 1.5),
     ("only networks and services, converged", 5, "objects", "objects", 1.0),
@@ -68,6 +70,8 @@ LIMITS = (
     ("whole job on 15 nodes, converged", 200, "converged", "converged", 0.1),
 )
 """The goals: a name, the number of services, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
+SAME_RESULT_RATIO = 0.9
+"""The goal for the first run with one service, against the second peer."""
 ROLE_RATIO, ROLE_TASKS = 0.5, 51
 """The goals for a converged run of six roles: its time against that of community.docker, and the tasks in its log."""
 DEPLOY_SECONDS = 5.0
@@ -83,11 +87,11 @@ OUTPUT_LIMITS = {"tasks": 35, "lines": 150, "skipping lines": 10}
 
 @dataclass(frozen=True)
 class Tool:
-    """The command for the whole job, and the tags that select only the networks and the services."""
+    """The command for the whole job, and the tags that select only the networks and the services. Without them, it runs once."""
 
     name: str
     command: Sequence[str]
-    tags: str
+    tags: str = ""
 
 
 @dataclass(frozen=True)
@@ -126,7 +130,8 @@ def tools() -> list[Tool]:
     """All tools. The playbook `site` is the last one, so that its swarm remains."""
     peer = ["env", f"ANSIBLE_COLLECTIONS_PATH={PEER}", "ansible-playbook", "-i", str(INVENTORY)]
     community = [*peer, "tests/bench/community_docker.yml"]
-    return [Tool(COMMUNITY, community, "objects"), Tool(SITE, SITE_COMMAND, "networks,services")]
+    same_result = [*peer, "tests/bench/same_result.yml"]
+    return [Tool(COMMUNITY, community, "objects"), Tool(SAME_RESULT, same_result), Tool(SITE, SITE_COMMAND, "networks,services")]
 
 
 def environment() -> dict[str, str]:
@@ -197,9 +202,12 @@ def measure(job: Job) -> Json:
         shutil.rmtree(CACHES, ignore_errors=True)
         perform(create)
         perform(wait)
+        results[tool.name] = {"first": create.seconds + wait.seconds}
+        if not tool.tags:
+            continue
         again = Phase(f"{tool.name}: run again", tool.command, LOGS / f"{name}-converged.log")
         part = Phase(f"{tool.name}: only networks and services", [*tool.command, "--tags", tool.tags], LOGS / f"{name}-objects.log")
-        results[tool.name] = {"first": create.seconds + wait.seconds, **converged(again, check_recap=True)}
+        results[tool.name] |= converged(again, check_recap=True)
         if job.with_tags:
             results[tool.name]["objects"] = converged(part, check_recap=True)["converged"]
         if tool.name == SITE:
@@ -216,7 +224,7 @@ def measure_roles() -> Json:
         # the address pool of a swarm cannot change
         del variables["swarm_settings"]
     write_variables(variables)
-    community, _site = tools()
+    community = tools()[0]
     commands = {COMMUNITY: community.command, ROLES: ["ansible-playbook", "-i", str(INVENTORY), "tests/bench/roles.yml"]}
     results = {}
     for name, command in commands.items():
@@ -385,9 +393,9 @@ def comparison(sizes: Mapping[int, Json], kind: str) -> list[Json]:
     for size, results in sorted(sizes.items()):
         if kind not in results[SITE]:
             continue
-        seconds = {name: result[kind] for name, result in results.items()}
+        seconds = {name: result[kind] for name, result in results.items() if kind in result}
         row: Json = {"services": size, **{name: f"{each:.1f} s" for name, each in seconds.items()}}
-        row[f"{SITE} / {COMMUNITY}"] = f"{seconds[SITE] / seconds[COMMUNITY]:.2f}"
+        row |= {f"{SITE} / {peer}": f"{seconds[SITE] / each:.2f}" for peer, each in seconds.items() if peer != SITE}
         if cold := results[SITE].get("cold", {}).get(kind):
             row[f"{SITE}, cold"] = f"{cold:.1f} s"
         if kind == "converged":
@@ -420,6 +428,9 @@ def goals(results: Mapping[str, Any]) -> list[Json]:
     for name, size, own, other, limit in LIMITS:
         if size in sizes:
             found.append((f"size {size}: {name}", sizes[size][SITE][own] / sizes[size][COMMUNITY][other], limit))
+    if SAME_RESULT in sizes.get(1, {}):
+        ratio = sizes[1][SITE]["first"] / sizes[1][SAME_RESULT]["first"]
+        found.append(("size 1: first run against the peer with the same result", ratio, SAME_RESULT_RATIO))
     if roles := results.get("roles"):
         found.append(("size 1: six roles, converged", roles[ROLES]["converged"] / roles[COMMUNITY]["converged"], ROLE_RATIO))
         found.append(("tasks of six roles, converged", roles[ROLES]["tasks"], ROLE_TASKS))

@@ -110,3 +110,14 @@ def test_the_parts_add_up_to_one_report(monkeypatch: pytest.MonkeyPatch, capsys:
     assert all(
         figure in last_goals for figure in ("size 5", "15 nodes", "a new image", "six roles", "of the demo", "two pings", "core 2.22")
     )
+
+
+def test_both_peers_have_a_first_run_at_each_size(
+    commands: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(bench, "PARTS", ["large", "sizes"])
+    assert bench.main() == 0
+    assert sum(command.endswith("same_result.yml") for command in commands) == len(bench.SIZES) + 1
+    converged, _heading, first = capsys.readouterr().out.partition("First run on new nodes")
+    assert "same result" not in converged.lower()
+    assert all(text in first.lower() for text in ("/ community.docker", "/ same result", "against the peer with the same result"))
