@@ -6,7 +6,7 @@ major_changes:
 breaking_changes:
   - >-
     firewall - if a flush removes a limit that another program had in ``DOCKER-USER``, the guard keeps this port closed, and the run fails.
-    Load the rule again, or run ``systemctl restart meshwork-swarm-guard`` on the host to open the port.
+    Load the rule again, or run ``systemctl kill --signal HUP meshwork-swarm-guard`` on the host to open the port.
   - >-
     firewall - the guard also restores a rule of Docker that you delete, and the policy ``DROP`` of ``FORWARD`` that a flush has reset.
     To close a port, add a rule to ``DOCKER-USER``. To keep the policy ``ACCEPT``, set it once more after the flush, or set

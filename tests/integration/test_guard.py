@@ -170,7 +170,7 @@ def longest_opening(times: list[float]) -> float:
 
 def rules_of_docker(machines: Machines) -> dict[str, list[str]]:
     """Return the sorted rules of each node that name a chain or a bridge of Docker, each with its table."""
-    named = """awk '/^[*]/ { table = $0 } /^-A.*(DOCKER|docker0|docker_gwbridge|br-)/ { print program, table, $0 }' program=$p"""
+    named = """awk '/^[*]/ { table = $0 } /^-A.*(DOCKER|0xd0c4e3 -j|docker0|docker_gwbridge|br-)/ { print p, table, $0 }' p=$p"""
     listed = machines.everywhere(f"for p in iptables ip6tables; do $p-save | {named}; done")
     return {node: sorted(text.splitlines()) for node, text in listed.items()}
 
@@ -566,14 +566,18 @@ def test_a_port_stays_closed_if_a_flush_removes_the_limit_of_another_program(mac
     node, url = machines.manager, f"http://{machines.addresses[machines.manager]}:{IN_HOST_MODE}"
     limit = f"DOCKER-USER ! -s 198.51.100.7 -i eth0 -p tcp -m conntrack --ctorigdstport {IN_HOST_MODE} -j DROP"
     machines.shell(node, f"iptables -w -I {limit}; sleep {WINDOW}; systemctl restart nftables")
-    await_journal(machines, node, f"it keeps {IN_HOST_MODE}/tcp closed")
+    await_journal(machines, node, f"port {IN_HOST_MODE}/tcp: a flush removed")
     assert not machines.curl(url)
-    assert f"it keeps {IN_HOST_MODE}/tcp closed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
+    assert f"port {IN_HOST_MODE}/tcp: a flush removed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
     machines.shell(node, f"iptables -w -I {limit}")
-    await_journal(machines, node, "left all ports to the limits of their owners")
+    await_journal(machines, node, "removed chain MESHWORK-CLOSED")
     assert not machines.curl(url)
-    machines.shell(node, f"iptables -w -D {limit}")
-    assert machines.curl(url)
+    machines.shell(node, "systemctl restart nftables")
+    eventually(lambda: machines.shell(node, "iptables-save"), lambda rules: "MESHWORK-CLOSED" in rules, 60, "the closed port")
+    machines.shell(node, f"systemctl restart {GUARD}")
+    assert not machines.curl(url)
+    machines.shell(node, f"systemctl kill --signal HUP {GUARD}")
+    eventually(lambda: machines.curl(url), bool, 60, "the open port")
 
 
 def test_events_with_iptables(machines: Machines, judge: Judge) -> None:

@@ -191,7 +191,7 @@ class FirewallWork(Reconciliation[Observed]):
         if not complete.problems:
             has_no_guard = self._options.get("keep_rules") and self._desired.present and not self._systemd and not self._is_encrypted
             warnings = (*docker.warnings, *blocked.warnings(), *([guard.NO_SYSTEMD_WARNING] if has_no_guard else ()))
-            faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found), *self._closed_by_guard())
+            faults = (*blocked.faults(has_steps=bool(own.steps)), *self._cleartext(found), *self._after_flush(docker))
             complete = replace(complete, warnings=warnings, faults=faults)
         if self._desired.present or FirewallContext.of(self._options).without_swarm:
             return complete
@@ -199,9 +199,12 @@ class FirewallWork(Reconciliation[Observed]):
 
         return with_consequences(complete, found.remaining, docker.published | docker.published_in_ipv6)
 
-    def _closed_by_guard(self) -> Iterator[Problem]:
-        if self._guard is not False and self._docker and self._docker.closed:
-            yield guard.closed_problem(self._docker.closed)
+    def _after_flush(self, docker: DockerRules) -> Iterator[Problem]:
+        """Yield what a flush has left that only the administrator can mend."""
+        if self._guard is not False and docker.closed:
+            yield guard.closed_problem(docker.closed)
+        if self._desired.present:
+            yield from (guard.replaced_problem(table, 4) for table in docker.replaced)
 
     def _unlisted_limits(self, found: Observed) -> list[Published]:
         listed = self._options.get("published")

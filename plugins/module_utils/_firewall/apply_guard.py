@@ -41,6 +41,8 @@ RETRY_SECONDS = 2.0
 MAX_RETRY_SECONDS = 60.0
 FULL_CHECK_SECONDS = 180.0
 """The fingerprint misses a change that keeps the size of an ipset, or of a table of iptables-legacy."""
+SIGNALS = (signal.SIGTERM, signal.SIGHUP)
+"""With the second one, the administrator opens the ports whose limits another program has lost."""
 ERROR, WARNING, INFO = 3, 4, 6
 """The priorities of the journal (sd-daemon(3))."""
 HINT = f". Pause the guard with `systemctl stop {guard.NAME}`, or turn it off with `systemctl disable --now {guard.NAME}`."
@@ -124,13 +126,13 @@ def _copy_limits(host: Host, stored: StoredRules) -> None:
 
 
 def stop(host: Host, encryption: Encryption, docker: DockerGuard) -> Iterator[str]:
-    """Remove what only the guard keeps up to date. During a pause, its tables stay, and keep the networks encrypted."""
+    """Remove what only the guard keeps up to date. During a pause, networks stay encrypted, and ports without their limit closed."""
     stored = StoredRules(host)
     for step in stored.fallback([]):
         host.do(step.call)
         yield step.description
-    docker.release(stored, forgets=not host.exists(guard.WANTED_LINK))
     if not host.exists(guard.WANTED_LINK):
+        docker.release(stored)
         yield from encryption.release(stored.saved)
         remove_block(host)
 
@@ -166,9 +168,15 @@ def _report_ready() -> None:
         notifying.sendto(b"READY=1", os.environ["NOTIFY_SOCKET"].replace("@", "\0", 1))
 
 
+def _wait(seconds: float) -> int:
+    """Return the signal that ends the wait, or 0."""
+    received = signal.sigtimedwait(SIGNALS, seconds)
+    return received.si_signo if received else 0
+
+
 def main() -> None:
     """Watch until systemd stops the service."""
-    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+    signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
     host, watch, schedule, lock = Host(), RulesWatch(list(SETS.values()), OWN_WORDS), Schedule(), open_lock()
     can_mark = is_supported(OF_NETWORK)
     has_tables = can_mark and is_supported(OF_HOST)
@@ -191,7 +199,10 @@ def main() -> None:
     encryption.remember(StoredRules(host).saved)
     docker.observe()
     _report_ready()
-    while not signal.sigtimedwait([signal.SIGTERM], schedule.tick):
+    while (received := _wait(schedule.tick)) != signal.SIGTERM:
+        if received:
+            docker.forget_limits()
+            schedule.checked(False, time.monotonic(), has_doubts=True)
         encryption.networks.learn()
         # also for the fingerprint: a run cannot swap an ipset while it is read
         if not try_lock(lock, fcntl.LOCK_EX):

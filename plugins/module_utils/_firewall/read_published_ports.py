@@ -26,7 +26,8 @@ from .._base.kernel.ports import programs
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
-from .docker_copy.read_copy import read_closed, read_lacking
+from .docker_copy.listing import of_iptables
+from .docker_copy.read_copy import read_closed, read_lacking, replaced_tables
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
@@ -145,6 +146,7 @@ class DockerRules:
     the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules for which a restart is not
     the fix, and which are not `missing`. `stale` rules hide those of Docker.
     The guard cannot restore the missing ones that are `lacking`, and keeps other ports `closed`.
+    A restart of Docker brings no rule into the tables that a tool has `replaced` with its own.
     """
 
     published: Ports = frozenset()
@@ -159,6 +161,7 @@ class DockerRules:
     stale: tuple[docker_rules.PortRule, ...] = ()
     lacking: tuple[str, ...] = ()
     closed: tuple[str, ...] = ()
+    replaced: tuple[str, ...] = ()
 
     @property
     def restorable(self) -> set[str]:
@@ -225,6 +228,8 @@ def _read_ipv6(host: Host) -> str:
 def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking: Sequence[str]) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host, bridge)
+    if writes and "is incompatible" in saved and (replaced := replaced_tables(4, of_iptables(saved).unread)):
+        return DockerRules(parse_published(saved), replaced=tuple(replaced))
     ruleset = from_iptables(saved)
     forwards = docker_rules.has_jumps(ruleset)
     mesh = _read_mesh(host, bridge) if firewalld or writes else None

@@ -108,7 +108,7 @@ def _rules(text: str) -> Counter[str]:
         elif (
             line.startswith("-A ")
             and line != "-A DOCKER-USER -j RETURN"
-            and re.search(r"(?i)docker|172\.1[78]\.|MESHWORK-(CLOSED|POLICY)", line)
+            and re.search(r"(?i)docker|0xd0c4e3|172\.1[78]\.|MESHWORK-(CLOSED|POLICY)", line)
         ):
             # a task has its ID in the name of its endpoint on docker_gwbridge
             named = re.sub(

@@ -212,6 +212,13 @@ def test_what_the_guard_cannot_restore_is_missing(node: Any, monkeypatch: pytest
     assert (found.missing, found.restorable) == ((name,), set())
 
 
+def test_no_restart_is_planned_for_a_table_that_a_tool_has_replaced(node: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    node.nat[4] = OF_ENGINE_29.partition("*filter")[0] + "# Table `filter' is incompatible, use 'nft' tool.\n"
+    monkeypatch.setattr(read_published_ports.nf_tables, "read_rules", lambda _table: ["FORWARD"])
+    found = read_docker_rules(node, False)
+    assert (found.missing, found.replaced) == ((), ("filter",))
+
+
 RENAMED = re.sub("DOCKER(?!-USER)", "MOBY", OF_ENGINE_29)
 
 

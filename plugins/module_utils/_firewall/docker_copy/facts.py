@@ -66,6 +66,7 @@ class Facts(NamedTuple):
     listening: Collection[str] = ()
     taken: Collection[str] = ()
     has_ingress_chain: bool = True
+    encrypts: bool = False
 
 
 class Judge:
@@ -86,6 +87,8 @@ class Judge:
     def __call__(self, subject: Subject | None) -> Verdict:
         if subject is None:
             return Verdict.FOREIGN
+        if subject.mark:
+            return Verdict.WANTED if self._facts.encrypts else Verdict.FOREIGN
         of_bridge = self._of_bridge(subject) if subject.bridge else Verdict.WANTED
         if of_bridge is not Verdict.WANTED or not subject.is_of_endpoint:
             return of_bridge

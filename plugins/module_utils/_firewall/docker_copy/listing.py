@@ -16,9 +16,9 @@ from ..ruleset.model import NFT
 from ..ruleset.nftables import split_listing
 
 IPTABLES = "iptables"
-TABLES = ("raw", "filter", "nat")
+TABLES = ("raw", "mangle", "filter", "nat")
 """The order of a repair: what closes a bridge comes before what leads to it."""
-SHARED = ("raw PREROUTING", "filter FORWARD", "nat PREROUTING", "nat OUTPUT", "nat POSTROUTING")
+SHARED = ("raw PREROUTING", "mangle OUTPUT", "filter FORWARD", "nat PREROUTING", "nat OUTPUT", "nat POSTROUTING")
 """The built-in chains of iptables in which Docker has rules, beside those of other programs."""
 USER = f"filter {USER_CHAIN}"
 

@@ -12,6 +12,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import product
 from typing import NamedTuple
 
 from ..ruleset.docker_rules import OWN_CHAINS
@@ -23,9 +25,17 @@ from .subjects import Subject, subject_of
 
 BEFORE, AFTER = "FORWARD", "FORWARD after Docker"
 STRANGER = {4: "198.51.99.251", 6: "2001:db9:5eed::fb"}
-"""A client that no rule names. What denies it is a limit, and what denies only certain clients is a ban."""
+"""A client that no rule names."""
 ANY_INTERFACE = "any-other"
-_BAN = re.compile(r"-s \S+ .*-j (DROP|REJECT)")
+_BAN = re.compile(r"-s (?!.*ports? \d)\S+ .*-j (DROP|REJECT)")
+"""A rule that denies certain clients without naming a port is no limit of a port."""
+
+
+class Client(NamedTuple):
+    """The clients on an `interface` from a `source`. Each is "" for any."""
+
+    interface: str
+    source: str
 
 
 class LostLimit(NamedTuple):
@@ -74,49 +84,48 @@ def _called(line: str) -> str:
     return words[-1] if words[-2:-1] in (["-j"], ["-g"]) else ""
 
 
-def limited(chains: Rules, ports: Iterable[Subject], family: int) -> dict[Subject, set[str]]:
-    """Return the interfaces on which these chains deny a stranger each of the published ports."""
-    text = "\n".join(f"-A {name} {line}" for name, lines in chains.items() if name != AFTER for line in lines)
+def limited(chains: Rules, ports: Iterable[Subject], family: int, clients: Collection[Client]) -> set[tuple[Subject, Client]]:
+    """Return each published port with each of the clients that these chains deny."""
+    text = _text(chains)
     if not re.search(r" -j (DROP|REJECT)", text):
-        return {}
+        return set()
     declared = "".join(f":{name} {'ACCEPT' if name == BEFORE else '-'} [0:0]\n" for name in chains if name != AFTER)
     # a stranger is in no set
     sets = "".join(f"create {name} hash:net\n" for name in re.findall(r"--match-set (\S+) src", text))
     ruleset = from_iptables(f"*filter\n{declared}{text}\n", sets)
-    interfaces = {ANY_INTERFACE, *re.findall(r"(?<!!) -i (\S+)", text)}
-    found: dict[Subject, set[str]] = {}
-    for port in ports:
-        for interface in interfaces:
-            packet = Packet(
-                port.protocol,
-                int(port.private),
-                STRANGER[family],
-                port.address,
-                interface,
-                port.bridge,
-                to_host=False,
-                original=(port.host, int(port.public)),
-            )
-            if walk(ruleset, packet, ["FORWARD"]).plain.denied:
-                found.setdefault(port, set()).add(interface)
+    found = set()
+    for port, client in product(ports, clients):
+        source = client.source.partition("/")[0] or STRANGER[family]
+        packet = Packet(port.protocol, int(port.private), source, port.address, client.interface or ANY_INTERFACE, port.bridge)
+        if walk(ruleset, replace(packet, to_host=False, original=(port.host, int(port.public))), ["FORWARD"]).plain.denied:
+            found.add((port, client))
     return found
 
 
+def _text(chains: Rules) -> str:
+    return "\n".join(f"-A {name} {line}" for name, lines in chains.items() if name != AFTER for line in lines)
+
+
+def _clients(chains: Rules) -> list[Client]:
+    """Return a stranger and each source that a rule denies a port, on any interface and on each one that a rule names."""
+    text = _text(chains)
+    sources = re.findall(r"^-A \S+ -s (\S+) .*-j (?:DROP|REJECT)", text, re.MULTILINE)
+    return [Client(*pair) for pair in product({"", *re.findall(r"(?<!!) -i (\S+)", text)}, {"", *sources})]
+
+
 def closing_rules(lost: Rules, chains: Rules, ports: Collection[Subject], family: int) -> Iterator[tuple[Subject, str]]:
-    """Yield each port that the `lost` chains had limited and these do not, with a rule that closes it."""
-    before = limited(lost, ports, family) if lost != chains else {}
-    now = limited(chains, before, family)
-    for port, interfaces in before.items():
-        opened = set() if ANY_INTERFACE in now.get(port, ()) else interfaces - now.get(port, set())
-        # a rule for the public interface is how most limits are written, so it also replaces one for all interfaces
-        if port in now and ANY_INTERFACE in opened:
-            continue
-        destination = f"-d {port.host}/{32 if family == 4 else 128} " if port.host else ""
-        for incoming in [""] if ANY_INTERFACE in opened else [f"-i {name} " for name in sorted(opened)]:
-            yield (
-                port,
-                f"{destination}{incoming}-p {port.protocol} -m {port.protocol} --dport {port.public} -j DROP",
-            )
+    """Yield each port that the `lost` chains had limited and these do not, with a rule that closes it for the same clients."""
+    before = limited(lost, ports, family, _clients(lost)) if lost != chains else set()
+    now = limited(chains, {port for port, _client in before}, family, _clients(lost) + _clients(chains))
+    # A limit for the public interface also replaces one for all interfaces.
+    replaced = {(port, Client("", client.source)) for port, client in now}
+    opened = before - now - replaced
+    for port, client in opened:
+        wider = {(port, Client("", client.source)), (port, Client(client.interface, "")), (port, Client("", ""))} - {(port, client)}
+        if wider.isdisjoint(before):
+            host = f"{port.host}/{32 if family == 4 else 128}" if port.host else ""
+            matches = (("-s", client.source), ("-d", host), ("-i", client.interface), ("-p", port.protocol), ("-m", port.protocol))
+            yield port, f"{' '.join(f'{option} {value}' for option, value in matches if value)} --dport {port.public} -j DROP"
 
 
 def accepted_by(chains: Rules, bridges: Collection[str]) -> list[str]:

@@ -21,6 +21,7 @@ from ..._base.system.docker_process import docker_pid
 from ..._base.system.host import Host
 from ..backends.apply_iptables import read_rules
 from ..rules import guard
+from ..ruleset.docker_rules import PREFIX
 from ..ruleset.model import NFT
 from .facts import without_rules
 from .listing import Listing, of_iptables, of_nftables
@@ -79,6 +80,12 @@ def read_listing(host: Host, family: int, copy: Copy, saved: str, unread: Collec
     return of_nftables("") if copy.program == NFT else of_iptables(saved, unread)
 
 
+def replaced_tables(family: int, unread: Collection[str]) -> list[str]:
+    """Return the tables of Docker that a tool has replaced with one of nftables, which iptables cannot list."""
+    tables = [name for name in ("filter", "nat") if name in unread]
+    return [name for name in tables if not any(chain.startswith(PREFIX) for chain in nf_tables.read_rules(kernel_table(family, name)))]
+
+
 def read_lacking(host: Host) -> list[str]:
     """Return the bridges and ports that have had no rules since a flush, and that the guard cannot restore. Raises CommandFailed."""
     lacking: set[str] = set()
@@ -100,4 +107,4 @@ def can_restore(host: Host) -> bool:
 
 def read_closed(host: Host) -> list[str]:
     """Return the ports that the guard keeps closed, because another program has lost its limit."""
-    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed}) if host.exists(guard.RUNNING) else []
+    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed}) if host.exists(guard.WANTED_LINK) else []

@@ -20,10 +20,11 @@ from ..._base.core.table import Document
 from ..._base.engine.balancers import find_balancer
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import local_engine
-from ..._base.kernel import host_network
+from ..._base.kernel import host_network, netlink
 from ..._base.kernel.namespaces import namespace_path
 from ..._base.kernel.ports import listening, programs
 from ..._base.system.host import Host
+from ..._cluster.membership.ports import IPSEC_MARK
 from ..ruleset.docker_rules import mesh_ports
 from ..ruleset.iptables import from_iptables
 from .facts import MESH, Binding, Bridge, Facts
@@ -65,7 +66,7 @@ class FactsReader:
             facts = facts._replace(bridges=bridges, owners=owners, bindings=bindings, listening=set(listening()))
         if set(mesh_rules).intersection(facts.listening) - {binding.name for binding in facts.bindings.get(MESH, ())}:
             facts = facts._replace(taken={port for port, program in programs().items() if program not in PORT_HOLDERS})
-        return facts._replace(interfaces=host_network.interface_names(), has_ingress_chain=self._has_ingress_chain)
+        return facts._replace(interfaces=host_network.interface_names(), has_ingress_chain=self._has_ingress_chain, encrypts=_encrypts())
 
     def _list(self) -> None:
         with suppress(SwarmError), local_engine() as engine:
@@ -82,6 +83,12 @@ class FactsReader:
         else:
             ports = [(found.protocol, str(found.port)) for found in mesh_ports(from_iptables(done.output))]
         return {MESH: {Binding(protocol, "", number, number) for protocol, number in ports}}
+
+
+def _encrypts() -> bool:
+    with suppress(OSError):
+        return any(policy["mark"] == IPSEC_MARK for policy in netlink.ipsec_policies())
+    return False
 
 
 def _inspected(engine: Engine, listed: Sequence[Document]) -> Iterator[Document]:

@@ -21,6 +21,7 @@ class Subject(NamedTuple):
 
     A published port has the number `public` at the address `host`, and leads to the number `private` at `address`.
     `peer` is the other container of a link, `source` the address of SNAT, and `trusted` an interface that may reach the address.
+    The rule with a `mark` keeps programs of the host from forging packets of encrypted networks.
     """
 
     bridge: str = ""
@@ -33,6 +34,7 @@ class Subject(NamedTuple):
     host: str = ""
     public: str = ""
     private: str = ""
+    mark: str = ""
 
     @property
     def name(self) -> str:
@@ -42,7 +44,7 @@ class Subject(NamedTuple):
     @property
     def is_of_endpoint(self) -> bool:
         """Whether Docker adds and deletes this rule with a container or a port."""
-        return bool(self.address or self.protocol)
+        return bool(self.address or self.protocol or self.mark)
 
 
 _PARTS = {
@@ -70,6 +72,7 @@ _FORMS = (
     ("raw PREROUTING", r"-d (?P<host>127\.[\d.]+)/32 ! -i lo -p PROTOCOL --dport PUBLIC -j DROP"),
     ("raw PREROUTING", "-d ADDRESS ! -i BRIDGE (?:-p PROTOCOL --dport PRIVATE )?-j DROP"),
     ("raw PREROUTING", r"-d ADDRESS -i (?P<trusted>\S+) -j ACCEPT"),
+    ("mangle OUTPUT", r"-p udp .* --socket-exists -m mark --mark (?P<mark>0xd0c4e3) -j MARK --set-xmark 0x0/\S+"),
     ("filter FORWARD", f"-j (?:OWN|{USER_CHAIN})"),
     ("filter DOCKER-INGRESS", "-p PROTOCOL --[ds]port PUBLIC (?:REPLIES )?-j ACCEPT"),
     ("filter OWN", r"-d ADDRESS (?:! )?-i BRIDGE -o SAME -p PROTOCOL --dport PRIVATE (?:-m conntrack ! --ctorigdst \S+ )?-j ACCEPT"),

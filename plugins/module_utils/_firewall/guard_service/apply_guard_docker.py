@@ -23,7 +23,7 @@ from ..backends.iptables_chain import MARK
 from ..docker_copy.facts import Facts, without_rules
 from ..docker_copy.listing import ChainChange, Listing, iptables_input, nftables_input
 from ..docker_copy.plan import Copy, Difference, History, Line, changes_for, compare, has_rules, noted
-from ..docker_copy.read_copy import FAMILIES, read_listing, read_memory
+from ..docker_copy.read_copy import FAMILIES, read_listing, read_memory, replaced_tables
 from ..docker_copy.read_facts import FactsReader
 from ..docker_copy.subjects import Subject, subject_of
 from ..rules import guard
@@ -100,10 +100,17 @@ class DockerGuard:
             family.store()
             stored.errors += family.faults(process, facts if family in changed else None)
 
-    def release(self, stored: StoredRules, forgets: bool) -> None:
-        """Remove the guard's own rules. The copy outlasts a pause. Raises SwarmError and OSError."""
+    def forget_limits(self) -> None:
+        """Let the next check open the ports whose limits other programs have lost."""
         for family in self._families:
-            family.release(stored.saved[family.number], forgets)
+            family.stand_ins.others = family.stand_ins.others._replace(limits=())
+
+    def release(self, stored: StoredRules) -> None:
+        """Remove the guard's own rules, and the copy. Raises SwarmError and OSError."""
+        for family in self._families:
+            family.stand_ins.release(stored.saved[family.number])
+            for files in (guard.DOCKER_COPY, guard.SEEN_BRIDGES):
+                self._host.remove(RemoveFile(files[family.number]))
 
 
 class _Family:
@@ -113,7 +120,7 @@ class _Family:
         self._host, self.number, self._clock = host, number, clock
         self._memory = self._stored = read_memory(host, number)
         self.copy = self._memory.copy
-        self._stand_ins = StandIns(host, number, self._memory.others, self._memory.closed)
+        self.stand_ins = StandIns(host, number, self._memory.others, self._memory.closed)
         self._listing: Listing | None = None
         self.compared: Listing | None = None
         self._difference: Difference | None = None
@@ -192,10 +199,10 @@ class _Family:
         is_reached = has_rules(self._listing)
         has_loss |= (self._had_rules and not is_reached) or process != self._checked_process
         self._had_rules, self._checked_process = is_reached, process
-        yield from self._stand_ins.close_ports(saved, unread, self.copy, changes, has_loss)
+        yield from self.stand_ins.close_ports(saved, unread, self.copy, changes, has_loss)
         if changes and facts:
             yield from self._apply(changes, facts)
-        yield from self._stand_ins.keep_policy(saved, unread, self.copy, is_complete=is_reached or bool(changes))
+        yield from self.stand_ins.keep_policy(saved, unread, self.copy, is_complete=is_reached or bool(changes))
 
     def _has_lost_limits(self, stored: StoredRules, has_loss: bool) -> bool:
         """Return whether the flush has removed limits that no file has, as with `firewall_persistent: false`."""
@@ -259,30 +266,26 @@ class _Family:
         if self._memory.lacking:
             names = ", ".join(self._memory.lacking)
             message = f"Docker has no rules for {names} ({NAME[self.number]}): the flush came while it added them. {REPAIR}."
-        elif self._listing and self._listing.unread and self.copy.process:
-            message = f"cannot restore rules of Docker in a table that iptables cannot list: {', '.join(sorted(self._listing.unread))}."
-        elif self.number == 4 and process and not self.copy.process and writes_rules(self._host, process):
+        elif self._listing and self.copy.process and (replaced := replaced_tables(self.number, self._listing.unread)):
+            message = " ".join(str(guard.replaced_problem(table, self.number)) for table in replaced)
+        elif self.number == 4 and process and not self.copy.process and self._expects_rules(process):
             message = f"the rules of Docker are missing, and the guard has no copy of those of this dockerd. {REPAIR}."
         if message and message != self._reported:
             yield message
         self._reported = message
 
+    def _expects_rules(self, process: str) -> bool:
+        return bool(self._listing and not self._listing.unread) and writes_rules(self._host, process)
+
     def store(self) -> None:
         """Write the file, if anything has changed."""
-        self._memory = self._memory._replace(copy=self.copy, others=self._stand_ins.others, closed=self._stand_ins.closed)
+        self._memory = self._memory._replace(copy=self.copy, others=self.stand_ins.others, closed=self.stand_ins.closed)
         # a full /run must not prevent a repair
         with suppress(SwarmError):
             if self._memory != self._stored:
                 self._host.write(WriteFile(guard.DOCKER_COPY[self.number], self._memory.text()))
                 self._host.remove(RemoveFile(guard.SEEN_BRIDGES[self.number]))
                 self._stored = self._memory
-
-    def release(self, saved: str, forgets: bool) -> None:
-        """Remove the guard's own rules. Raises SwarmError and OSError."""
-        self._stand_ins.release(saved)
-        self.store()
-        for files in (guard.DOCKER_COPY, guard.SEEN_BRIDGES) if forgets else ():
-            self._host.remove(RemoveFile(files[self.number]))
 
 
 def _describe(subjects: Iterable[Subject]) -> str:

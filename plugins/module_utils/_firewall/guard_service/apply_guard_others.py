@@ -19,7 +19,7 @@ from ..backends.iptables_chain import MARK, PUBLISHED, Chain
 from ..docker_copy.listing import ChainChange
 from ..docker_copy.other_programs import LostLimit, Others, accepted_by, chains_of_others, closing_rules, filter_table, in_place_of_policy
 from ..docker_copy.plan import Copy
-from ..docker_copy.read_copy import kernel_table
+from ..docker_copy.read_copy import kernel_table, replaced_tables
 from ..docker_copy.subjects import subject_of
 from ..rules import guard
 from ..ruleset.docker_rules import PORT_CHAINS, PREFIX
@@ -29,6 +29,8 @@ from ..ruleset.model import NFT
 CLOSED = replace(PUBLISHED, name="MESHWORK-CLOSED", match=PUBLISHED.match.replace("published ports", "ports that have lost their limit"))
 """Without Docker's rule, docker-proxy would serve the port. So it takes a rule to keep it closed."""
 POLICY = Chain("filter", "FORWARD", "MESHWORK-POLICY", f'-m comment --comment "{MARK}in place of the policy DROP"')
+BRIDGES = Chain("mangle", "FORWARD", "MESHWORK-UNPUBLISHED", f'-m comment --comment "{MARK}in place of the table filter"')
+REPLIES = "-m conntrack --ctstate RELATED,ESTABLISHED,DNAT -j RETURN"
 OLD_CHAIN, OLD_TABLE = "MESHWORK-BRIDGES", f"{DOCKER_TABLE}-meshwork"
 """With these, the guard of the versions 1.11 and 2.0 has closed the bridges after a flush. They stay until Docker has its rules."""
 
@@ -42,7 +44,7 @@ class StandIns:
 
     def close_ports(self, saved: str, unread: Collection[str], copy: Copy, changes: Sequence[ChainChange], has_loss: bool) -> Iterator[str]:
         """Note the rules of other programs as they are after the `changes`. Without `has_loss`, their owners have changed them."""
-        if "filter" in unread:
+        if "filter" in unread and not replaced_tables(self._family, ["filter"]):
             return
         table = filter_table(saved)
         table.update({change.chain.split()[1]: change.wanted for change in changes if change.chain.startswith("filter ")})
@@ -60,7 +62,7 @@ class StandIns:
         names = sorted({port.name for port in rules.values()})
         self.closed = sorted({port.name for port in ports}.intersection(names))
         if "mangle" not in unread and self._write(saved, CLOSED, sorted(rules)):
-            yield str(guard.closed_problem(names)) if names else f"left all ports to the limits of their owners ({NAME[self._family]})"
+            yield str(guard.closed_problem(names)).rstrip(".") if names else f"removed chain {CLOSED.name} ({NAME[self._family]})"
 
     def _with_policy(self, others: Others, before: Others, saved: str, copy: Copy, has_loss: bool) -> Others:
         forward = split_table(saved, "filter").get("FORWARD")
@@ -77,9 +79,12 @@ class StandIns:
 
     def keep_policy(self, saved: str, unread: Collection[str], copy: Copy, is_complete: bool) -> Iterator[str]:
         """Set the policy again, which Docker does only when it turns forwarding on. `is_complete`: Docker has its rules."""
+        accepted, is_replaced = self.others.accepted, bool(copy.process and replaced_tables(self._family, set(unread) - {"nat"}))
+        closing = [REPLIES, *(f"! -i {bridge} -o {bridge} -j DROP" for bridge in sorted(copy.networks))] if is_replaced else []
+        if "mangle" not in unread and self._write(saved, BRIDGES, closing) and closing:
+            yield f"added chain {BRIDGES.name}, which closes the unpublished ports of containers while Docker lacks the table filter"
         if "filter" in unread:
             return
-        accepted = self.others.accepted
         if self.others.lost_policy and not accepted:
             self._host.output(restore_command(self._family, "*filter\n:FORWARD DROP [0:0]\nCOMMIT\n"))
             yield f"restored the policy DROP of FORWARD ({NAME[self._family]})"
@@ -89,9 +94,8 @@ class StandIns:
             self._remove_old(saved)
 
     def release(self, saved: str) -> None:
-        """Remove the rules, and forget the lost limits. Raises SwarmError and OSError."""
-        self.others, self.closed = self.others._replace(limits=()), []
-        for chain in (CLOSED, POLICY):
+        """Remove the rules. Raises SwarmError and OSError."""
+        for chain in (CLOSED, POLICY, BRIDGES):
             self._write(saved, chain, ())
         self._remove_old(saved)
 

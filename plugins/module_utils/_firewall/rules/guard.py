@@ -91,8 +91,16 @@ def hidden_message(network: str) -> str:
 
 def closed_problem(ports: Sequence[str]) -> Problem:
     """Return why the guard keeps published ports closed."""
-    reason = f"it keeps {', '.join(ports)} closed, because a flush removed the limit that another program had in DOCKER-USER or FORWARD"
-    return Problem(NAME, reason, f"load that rule again. To open it for all clients, run `systemctl restart {NAME}` on this host")
+    reason = "a flush removed the limit that another program had in DOCKER-USER or FORWARD, so the guard keeps the port closed"
+    fix = f"load that rule again. To open it for all clients, run `systemctl kill --signal HUP {NAME}` on this host"
+    return Problem(f"port {', '.join(ports)}", reason, fix)
+
+
+def replaced_problem(table: str, family: int) -> Problem:
+    """Return why neither the guard nor Docker can write its rules."""
+    name = f"table {'ip' if family == 4 else 'ip6'} {table}"
+    reason = "it has rules of nftables that iptables cannot read, so the rules of Docker cannot return to it"
+    return Problem(name, reason, f"give your table another name in /etc/nftables.conf, run `nft delete {name}`, and load the file again")
 
 
 def unit_text(python: str) -> str:

@@ -128,7 +128,7 @@ class Guarded(Host):
     def facts(self) -> Facts:
         interfaces = {"docker0", *(name for _index, name in socket.if_nameindex())}
         listening = [binding.name for bindings in self.bindings.values() for binding in bindings]
-        return Facts(interfaces, self.bridges, self.answers, self.owners if self.answers else None, self.bindings, listening)
+        return Facts(interfaces, self.bridges, self.answers, self.owners if self.answers else None, self.bindings, listening, encrypts=True)
 
     def publish(self, number: int, address: str) -> None:
         self.owners[address], self.bindings[address] = address, [Binding("tcp", "0.0.0.0", str(number), "8080")]
@@ -372,6 +372,7 @@ LIMITS = {
     "a chain": f"""iptables -N office; iptables -A DOCKER-USER -d {AGENT} -p tcp --dport 8080 -j office
         iptables -A office -s {CLIENT} -j RETURN; iptables -A office -j REJECT""",
     "a set": f"ipset -exist create office hash:ip; iptables -A DOCKER-USER -d {AGENT} -m set ! --match-set office src -j DROP",
+    "a denied subnet": "iptables -A DOCKER-USER -s 203.0.113.0/24 -p tcp -m conntrack --ctorigdstport 9100 -j DROP",
     "a chain of Docker": f"iptables -I DOCKER-INGRESS ! -s {CLIENT} -d {AGENT} -i eth0 -j DROP",
 }
 
@@ -381,7 +382,7 @@ def test_a_port_stays_closed_until_the_limit_of_another_program_is_back(guarded:
     shell(LIMITS[name])
     assert guarded.blocks(IN_HOST_MODE)
     journal = flush(guarded)
-    assert "it keeps 9100/tcp closed, because a flush removed the limit" in journal[0] and "restored the rules" in journal[1]
+    assert "port 9100/tcp: a flush removed the limit" in journal[0] and "restored the rules" in journal[1]
     guarded.start()
     assert guarded.check() == []
     assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(IN_MESH) and read_copy.read_closed(guarded) == ["9100/tcp"]
@@ -420,12 +421,15 @@ def test_a_slow_list_of_the_networks_costs_no_rule(guarded: Guarded, monkeypatch
     assert rules_of_docker() == before
 
 
-def test_a_restart_of_the_guard_opens_such_a_port(guarded: Guarded) -> None:
+def test_a_pause_keeps_such_a_port_closed_and_only_the_administrator_opens_it(guarded: Guarded) -> None:
     shell(LIMITS["a source"])
     flush(guarded)
     guarded.stop()
+    assert guarded.blocks(IN_HOST_MODE)
     guarded.start()
-    assert guarded.check() == [] and guarded.reaches(IN_HOST_MODE)
+    assert guarded.check() == [] and guarded.blocks(IN_HOST_MODE)
+    guarded.docker.forget_limits()
+    assert guarded.check() == ["removed chain MESHWORK-CLOSED (IPv4)"] and guarded.reaches(IN_HOST_MODE)
 
 
 @pytest.mark.parametrize(
@@ -509,10 +513,12 @@ def test_a_copy_counts_only_for_its_dockerd(guarded: Guarded, files: dict[str, s
 
 @pytest.mark.parametrize("is_paused", [True, False], ids=["paused", "removed"])
 def test_the_copy_outlasts_only_a_pause(guarded: Guarded, is_paused: bool) -> None:
-    guarded.check()
+    shell(LIMITS["a source"])
+    flush(guarded)
     if not is_paused:
         del guarded.files[guard.WANTED_LINK]
     guarded.stop()
+    assert ("MESHWORK-CLOSED" in listed()) == is_paused
     shell(FLUSH)
     guarded.start()
     guarded.check()
@@ -693,10 +699,29 @@ def test_a_table_that_iptables_cannot_list_is_no_flush(guarded: Guarded) -> None
     guarded.check()
     shell(f"nft insert rule ip filter DOCKER-USER iifname eth0 oifname tap0 accept; nft insert rule ip filter DOCKER-USER {NATIVE}")
     before = listed("nft --stateless list ruleset")
-    assert "a table that iptables cannot list: filter" in str(guarded.check())
+    assert "cannot return" not in str(guarded.check())
     assert listed("nft --stateless list ruleset") == before and guarded.reaches(ROUTED)
 
 
-def test_a_flush_that_leaves_such_a_table_is_one(guarded: Guarded) -> None:
-    flush(guarded, f"{FLUSH}; nft 'table ip filter {{ chain FORWARD {{ type filter hook forward priority 0; {NATIVE}; }}; }}'")
-    assert guarded.blocks(UNPUBLISHED)
+def test_a_flush_that_leaves_such_a_table_opens_nothing(guarded: Guarded) -> None:
+    shell(f"iptables -t raw -F; iptables -F DOCKER-INGRESS; {LIMITS['a source']}")
+    journal = flush(guarded, f"{FLUSH}; nft 'table ip filter {{ chain FORWARD {{ type filter hook forward priority 0; {NATIVE}; }}; }}'")
+    assert "Give your table another name" in journal[-1]
+    expected = {**WORKING, UNPUBLISHED: False, IN_HOST_MODE: False}
+    assert guarded.connections(expected) == expected
+    shell("nft delete table ip filter")
+    guarded.check()
+    assert guarded.connections(expected) == expected
+    assert "-j DOCKER-FORWARD" in listed("iptables -S") and "UNPUBLISHED" not in listed("iptables-save")
+
+
+def test_a_port_stays_open_for_the_clients_that_a_lost_rule_has_not_denied(guarded: Guarded) -> None:
+    shell(LIMITS["a denied subnet"])
+    flush(guarded)
+    assert guarded.reaches((CLIENT, ADDRESS, 9100))
+
+
+def test_the_rule_against_forged_packets_returns(guarded: Guarded) -> None:
+    shell("iptables -t mangle -A OUTPUT -p udp --dport 4789 -m owner --socket-exists -m mark --mark 0xd0c4e3 -j MARK --set-mark 0")
+    before = listed("iptables -t mangle -S OUTPUT")
+    assert flush(guarded, "iptables -t mangle -F OUTPUT") and listed("iptables -t mangle -S OUTPUT") == before
