@@ -28,7 +28,8 @@ from stories.watching import knocked, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
-RELEASE = "5358c5bc"
+RELEASE = os.environ.get("GUARD_RELEASE") or "5358c5bc"
+"""The commit that builds the swarm: version 1.6.0. A later one needs an Engine from 29.10 on."""
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"
@@ -91,7 +92,7 @@ pytestmark = pytest.mark.skipif(not has_commit(RELEASE), reason=f"the clone has 
 
 @pytest.fixture(scope="module")
 def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
-    """A swarm that version 1.6.0 has created, with its guard."""
+    """A swarm that an earlier version has created, with its guard."""
     lab = [str(LAB), "--name", NAME]
     run([*lab, "up", "--nodes", "2"], timeout=1200)
     try:
@@ -327,7 +328,7 @@ def test_a_running_swarm_gets_the_new_guard_without_a_gap(machines: Machines, an
     assert (answers.failed, machines.tasks("web"), capture.count(VXLAN)) == (0, tasks, 0)
     assert not any(machines.everywhere(blocking).values())
     machines.everywhere(f"nft list table {HOST_TABLE}")
-    figures.append(f"update from 1.6.0 on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
+    figures.append(f"update from {RELEASE} on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
 
 
 @pytest.mark.parametrize("name", OVERRULING)
