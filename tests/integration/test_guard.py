@@ -33,8 +33,8 @@ RELEASE = os.environ.get("GUARD_RELEASE") or "5358c5bc"
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"
-OPEN, IN_HOST_MODE, LIMITED = 8081, 9101, (8080, 9100)
-PORTS = ["8080:8080", f"{OPEN}:8080", *({"target_port": 8080, "published_port": port, "mode": "host"} for port in (9100, IN_HOST_MODE))]
+OPEN, OF_CONTAINER, LIMITED = 8081, 9101, (8080, 9100)
+PORTS = ["8080:8080", f"{OPEN}:8080", {"target_port": 8080, "published_port": 9100, "mode": "host"}]
 VARIABLES = {
     "swarm_ingress": {"subnet": "10.20.0.0/24", "encrypted": True},
     "swarm_networks": [{"name": "back", "subnet": "10.20.2.0/24", "encrypted": True}],
@@ -103,6 +103,7 @@ def machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machines]:
             run([*lab, "packages", "iptables-persistent"], timeout=600)
             install_tools(nodes)
             Release(NAME, tmp_path_factory.mktemp("release"), RELEASE, VARIABLES).playbook("site.yml").succeeded()
+            nodes.everywhere(f"docker run -d --restart always -e DRAIN=0 -p {OF_CONTAINER}:8080 meshwork-lab:1")
             # Some tests block the peers, and so do firewalls while they load. On the lab, a node would then count as down.
             nodes.shell(nodes.manager, "docker swarm update --dispatcher-heartbeat 1m")
         yield nodes
@@ -191,7 +192,7 @@ class Judge:
         machines, logs = self._machines, [self._folder / f"ping{number}" for number in range(len(pings))]
         outgoing, before = self._folder / "outgoing", rules_of_docker(machines)
         with captured(machines, self._folder / "wire.pcap") as capture, knocking(machines, self._folder) as accepted, ExitStack() as stack:
-            answers = stack.enter_context(polled(machines, [OPEN, IN_HOST_MODE], timeout=1, interval=0.25))
+            answers = stack.enter_context(polled(machines, [OPEN, OF_CONTAINER], timeout=1, interval=0.25))
             to_outside = f"{ping_commands(machines, 'web')[0].rpartition(' ')[0]} {client_address(machines)} -i 0.1"
             stack.enter_context(machines.following(machines.manager, to_outside, outgoing))
             for ping, log in zip(pings, logs, strict=True):
@@ -211,7 +212,7 @@ class Judge:
         for url, requests in answers.requests.items():
             assert all(is_answered for moment, is_answered in requests if moment > ended + WINDOW), f"{name}: {url}"
         for node, address in machines.addresses.items():
-            assert client_address(machines) in str(machines.curl(f"http://{address}:{IN_HOST_MODE}/cgi-bin/client")), f"{name}: {node}"
+            assert client_address(machines) in str(machines.curl(f"http://{address}:{OF_CONTAINER}/cgi-bin/client")), f"{name}: {node}"
         machines.shell(machines.manager, f"{to_outside} -c 1 -W 3")
         eventually(lambda: rules_of_docker(machines), before.__eq__, 60, f"{name}: the same rules of Docker, each once")
         assert (esp > 0, clear) == (True, 0), name
@@ -564,12 +565,12 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
 
 
 def test_a_port_stays_closed_if_a_flush_removes_the_limit_of_another_program(machines: Machines, ansible: Ansible) -> None:
-    node, url = machines.manager, f"http://{machines.addresses[machines.manager]}:{IN_HOST_MODE}"
-    limit = f"DOCKER-USER ! -s 198.51.100.7 -i eth0 -p tcp -m conntrack --ctorigdstport {IN_HOST_MODE} -j DROP"
+    node, url = machines.manager, f"http://{machines.addresses[machines.manager]}:{OF_CONTAINER}"
+    limit = f"DOCKER-USER ! -s 198.51.100.7 -i eth0 -p tcp -m conntrack --ctorigdstport {OF_CONTAINER} -j DROP"
     machines.shell(node, f"iptables -w -I {limit}; sleep {WINDOW}; systemctl restart nftables")
-    await_journal(machines, node, f"port {IN_HOST_MODE}/tcp: a flush removed")
+    await_journal(machines, node, f"port {OF_CONTAINER}/tcp: a flush removed")
     assert not machines.curl(url)
-    assert f"port {IN_HOST_MODE}/tcp: a flush removed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
+    assert f"port {OF_CONTAINER}/tcp: a flush removed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
     machines.shell(node, f"iptables -w -I {limit}")
     await_journal(machines, node, "removed chain MESHWORK-CLOSED")
     assert not machines.curl(url)
