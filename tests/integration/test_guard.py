@@ -557,7 +557,7 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
             figures.append(f"a neighbor of {node} after a flush: open for {max(map(longest_opening, accepted.values()), default=0):.1f} s")
             assert [target for target, times in accepted.items() if times[-1] > ended + WINDOW] == []
             assert (reached(addresses), rules_of_docker(machines)) == (before, rules)
-            await_journal(machines, node, "restored the policy DROP of FORWARD (IPv4)")
+            await_journal(machines, node, "restored the rules of Docker for 9102/tcp")
             machines.shell(node, f"systemctl stop {GUARD}; {flush}")
             assert reached(addresses) == set(addresses)
             machines.shell(node, f"systemctl start {GUARD}")
