@@ -16,7 +16,8 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
-from itertools import pairwise
+from functools import partial
+from itertools import pairwise, product
 from pathlib import Path
 
 import pytest
@@ -185,6 +186,9 @@ class Judge:
 
     def survives(self, backend: str, *events: str, service: str = "web", lossless: bool = True) -> None:
         pings = ping_commands(self._machines, service)
+        # after a boot, Docker still writes the rules of its ports
+        for address, port in product(self._machines.addresses.values(), (OPEN, OF_CONTAINER)):
+            eventually(partial(self._machines.curl, f"http://{address}:{port}"), bool, 120, f"port {port} of {address}")
         for event in events:
             self._judge(f"{backend}, {event.replace(FLUSH, 'iptables -F')}", event, pings, lossless)
 

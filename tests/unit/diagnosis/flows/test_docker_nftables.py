@@ -375,7 +375,7 @@ def accepts_cleartext(node, vni):
 def docker(monkeypatch):
     process = SimpleNamespace(pid="7")
     monkeypatch.setattr(apply_guard_overlay_table, "docker_pid", lambda _host: process.pid)
-    monkeypatch.setattr(apply_guard_overlay_table, "IS_ACTIVE", Command(("echo", "active")))
+    monkeypatch.setattr(apply_guard_overlay_table, "docker_state", lambda _host: "active")
     return process
 
 
@@ -385,7 +385,7 @@ def test_the_guard_lets_a_docker_that_returns_to_iptables_remove_its_tables(node
     assert list(table.keep([4097])) == []
     docker.pid = "8"
     with monkeypatch.context() as starting:
-        starting.setattr(apply_guard_overlay_table, "IS_ACTIVE", Command(("echo", "activating")))
+        starting.setattr(apply_guard_overlay_table, "docker_state", lambda _host: "activating")
         assert (list(table.keep([4097])), table.waits) == ([], True)
     for name in ("docker-bridges", "docker-overlay"):
         shell(f"nft delete table ip {name}")
