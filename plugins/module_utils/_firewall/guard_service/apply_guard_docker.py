@@ -31,7 +31,7 @@ from ..ruleset.docker_rules import INGRESS_CHAIN
 from ..ruleset.matches import inside
 from ..ruleset.model import NFT
 from .apply_guard_others import StandIns
-from .read_lost_rules import StoredRules
+from .read_lost_rules import StoredRules, stored_limits
 
 AFTER_FLUSH_SECONDS = 20.0
 """For so long after a loss, Docker can still be restoring rules itself, or completing a change that the flush has hit."""
@@ -93,7 +93,9 @@ class DockerGuard:
         # Only what differs before and after the facts counts. This reading also shows a second flush, which has removed the limits again.
         again = StoredRules(self._host) if differing else stored
         acting = differing if differing and docker_state(self._host) == "active" else []
-        lacks_limits = bool(acting and again.repairs())
+        # the complete comparison runs several programs, which would delay the ports
+        is_suspect = acting and stored_limits(again.backends) and not all(_has_limits(again, family.number) for family in acting)
+        lacks_limits = bool(is_suspect and again.repairs())
         for family in self._families:
             with stored.noting_errors():
                 yield from family.keep(process, again, facts if family in acting else None, lacks_limits)
@@ -206,8 +208,7 @@ class _Family:
 
     def _has_lost_limits(self, stored: StoredRules, has_loss: bool) -> bool:
         """Return whether the flush has removed limits that no file has, as with `firewall_persistent: false`."""
-        table = nf_tables.Table(nf_tables.INET, nftables_table.NAME, ())
-        has_limits = f"{MARK}published, " in stored.saved[self.number] or nftables_table.PUBLISHED in nf_tables.read_rules(table)
+        has_limits = _has_limits(stored, self.number)
         if has_limits or not has_loss:
             self._memory = self._memory._replace(has_limits=has_limits)
         return self._memory.has_limits and not has_limits and not stored.backends
@@ -286,6 +287,12 @@ class _Family:
                 self._host.write(WriteFile(guard.DOCKER_COPY[self.number], self._memory.text()))
                 self._host.remove(RemoveFile(guard.SEEN_BRIDGES[self.number]))
                 self._stored = self._memory
+
+
+def _has_limits(stored: StoredRules, family: int) -> bool:
+    """Return whether the kernel has our rules for published ports, with any backend."""
+    table = nf_tables.Table(nf_tables.INET, nftables_table.NAME, ())
+    return f"{MARK}published, " in stored.saved[family] or nftables_table.PUBLISHED in nf_tables.read_rules(table)
 
 
 def _describe(subjects: Iterable[Subject]) -> str:
