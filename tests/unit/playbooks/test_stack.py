@@ -119,7 +119,9 @@ def test_a_failed_operation_releases_its_hosts_and_still_fails(play: Play) -> No
 
 @pytest.mark.parametrize("path", sorted(CHECKOUT.glob("playbooks/*.yml")), ids=lambda path: path.stem)
 def test_each_playbook_that_changes_something_releases_its_locks(path: Path) -> None:
-    tasks = [task for task in yaml.safe_load(path.read_text())[-1].get("tasks", []) if "meshwork.swarm._show" not in task]
+    # the tasks of site are those of its role
+    listed = yaml.safe_load((CHECKOUT / "roles/site/tasks/main.yml" if path.stem == "site" else path).read_text())[-1]
+    tasks = [task for task in listed.get("tasks", listed.get("block", [])) if "meshwork.swarm._show" not in task]
     releases = tasks and "tasks/unlock.yml" in str(tasks[-1].get("always"))
     assert releases or path.stem in (
         "adopt",

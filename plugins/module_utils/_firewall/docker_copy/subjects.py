@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tells Docker's rules from those of other programs, and names the bridge, the address or the port that each is for. Pure.
+"""Separates the rules of Docker from those of other programs, and names the bridge, the address or the port that each is for. Pure.
 
 iptables has no owner of a rule, so a rule is Docker's if it has one of its forms (moby: drivers/bridge/internal/iptabler).
 """
