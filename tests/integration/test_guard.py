@@ -210,8 +210,8 @@ class Judge:
         window = max(map(longest_opening, accepted.values()), default=0)
         esp, clear = capture.count(ESP), capture.count(VXLAN)
         returned = sorted(int(number) for number in re.findall(r"icmp_seq=(\d+) ttl", outgoing.read_text()))
-        cut_off = max(later - earlier - 1 for earlier, later in pairwise(returned)) / 10
-        times = f"ports open for {window:.1f} s, dead for {answers.longest:.1f} s, no way out for {cut_off:.1f} s"
+        no_egress = max(later - earlier - 1 for earlier, later in pairwise(returned)) / 10
+        times = f"ports open for {window:.1f} s, dead for {answers.longest:.1f} s, no egress for {no_egress:.1f} s"
         self._figures.append(f"{name}: {esp} ESP, {clear} cleartext, {lost} pings lost, {times}")
         for url, requests in answers.requests.items():
             assert all(is_answered for moment, is_answered in requests if moment > ended + WINDOW), f"{name}: {url}"

@@ -50,6 +50,7 @@
             tasks_from: ports
             rolespec_validate: false
             apply:
+              # this host has failed already, and another failure would skip the release of the locks
               ignore_errors: true
               tags: [always]
           vars:
