@@ -172,8 +172,12 @@ def longest_opening(times: list[float]) -> float:
 
 
 def rules_of_docker(machines: Machines) -> dict[str, list[str]]:
-    """Return the sorted rules of each node that name a chain or a bridge of Docker, each with its table."""
-    named = """awk '/^[*]/ { table = $0 } /^-A.*(DOCKER|0xd0c4e3 -j|docker0|docker_gwbridge|br-)/ { print p, table, $0 }' p=$p"""
+    """Return the sorted rules of each node that name a chain or a bridge of Docker, each with its table.
+
+    The chains *_ZONES of firewalld also name the bridges. They belong to firewalld, so the guard does not restore them.
+    """
+    pattern = "/^-A.*(DOCKER|0xd0c4e3 -j|docker0|docker_gwbridge|br-)/ && $2 !~ /_ZONES$/"
+    named = f"awk '/^[*]/ {{ table = $0 }} {pattern} {{ print p, table, $0 }}' p=$p"
     listed = machines.everywhere(f"for p in iptables ip6tables; do $p-save | {named}; done")
     return {node: sorted(text.splitlines()) for node, text in listed.items()}
 
