@@ -10,7 +10,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_VIEW
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import in_site_of_user, readable, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
@@ -59,6 +59,8 @@ class ActionModule(ActionBase):
         warn_once(warnings)
         if problems:
             return refusal(self, problems)
+        if what is compare_reports:
+            self.register_host_variables({"live_manager_host": result["live_manager"], LIVE_MANAGER_VIEW.name: result["view"]})
         return {**result, "_ansible_verbose_override": True}
 
     def _decide(self, what: Decision[Any], run: Run, variables: dict[str, Any]) -> dict[str, Any]:

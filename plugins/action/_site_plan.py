@@ -16,6 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.batches import with_host_batch
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results, rescued_before_plan, without_rescued
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import NOTHING, scope_problems
@@ -106,7 +107,9 @@ class ActionModule(ActionBase):
             includes.append(COMPLETED)
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
-        files = {"_includes": includes, "_call": call, SHARED: shared_files(run, includes)}
+        shared = shared_files(run, includes)
+        included = with_host_batch(run, [file for file in includes if file not in shared])
+        files = {"_includes": includes, "_files": included, "_call": call, SHARED: shared}
         kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals], "_notes": [*plan.notes]}
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
 

@@ -4,7 +4,7 @@
 
 """Runs the module `services`, shows its progress, and ends a release that has failed. The result is that of the module.
 
-The modules for secrets and configs can run with it: see plugin_utils/_roles/stacks_role/shared_run.py.
+The modules for networks, secrets and configs can run with it: see plugin_utils/_roles/stacks_role/shared_run.py.
 """
 
 from collections.abc import Mapping, Sequence
@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CONTENTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
@@ -61,19 +62,25 @@ class ActionModule(ActionBase):
             self._remove_tmp_path(self._connection._shell.tmpdir)
         result = reduce(merge_results, results)
         result.pop(RECEIPT, None)
-        return {**result, "_contents": _results_by_kind(before, results)} if before else result
+        if before:
+            # only the tasks of our roles share a run, and none of them is in the background
+            self._supports_async = False
+            self.register_host_variables(_results_of_contents(before, results))
+        if result.get("failed") and len(results) <= len(_runs_of(before)):
+            result["msg"] = f"In the phase {_runs_of(before)[len(results) - 1][0]}: {result.get('msg')}"
+        return result
 
 
 def _runs_of(options_by_kind: Mapping[str, Any]) -> list[ModuleRun]:
     return [(kind, options) for kind, options in options_by_kind.items() if options]
 
 
-def _results_by_kind(before: Mapping[str, Any], results: Sequence[dict[str, Any]]) -> dict[str, Any]:
+def _results_of_contents(before: Mapping[str, Any], results: Sequence[dict[str, Any]]) -> dict[str, Any]:
     """Return what the tasks for secrets and configs would have registered, if their modules had not run `before` the services."""
     found = dict.fromkeys(before, NOTHING_TO_DO)
     for (kind, _options), result in zip(_runs_of(before), results, strict=False):
         found[kind] = {name: result[name] for name in ("changed", "steps", kind) if name in result}
-    return found
+    return {CONTENTS[kind].name: result for kind, result in found.items() if kind in CONTENTS}
 
 
 def _end_failed_release(result: dict[str, Any], options: Mapping[str, Any], modules: ModuleRuns) -> dict[str, Any]:

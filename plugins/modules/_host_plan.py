@@ -26,6 +26,9 @@ options:
     type: list
     elements: dict
     default: []
+  test_packets:
+    description: Run M(meshwork.swarm._preflight_host) with these options first. The action plugin sets this option.
+    type: dict
 """
 
 EXAMPLES = r"""
@@ -70,18 +73,18 @@ local_networks:
 from typing import cast
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import plan_options, serve_plans
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_host_plan import serve_host_plan
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_plans import plan_options
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import DeployRequest
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
 
 
 def main() -> None:
     """Run the module."""
     # The options of other modules can contain secrets, which must not be in the journal.
-    module = AnsibleModule(argument_spec=plan_options(), supports_check_mode=True, no_log=True)
+    module = AnsibleModule(argument_spec={**plan_options(), "test_packets": {"type": "dict"}}, supports_check_mode=True, no_log=True)
     params = cast(DeployRequest, module.params)
     module.params = {}
-    run_reading(module, lambda _module: serve_plans(params, plan_modules))
+    run_reading(module, lambda _module: serve_host_plan(params))
 
 
 if __name__ == "__main__":

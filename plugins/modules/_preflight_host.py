@@ -85,26 +85,12 @@ facts:
 
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.peers import peer_options
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.read_requirements import read_requirements
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.send_test_packets import exchange_with_firewall
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.preflight.send_host_test import examine_host, options
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        argument_spec={
-            "own": {"type": "str", "required": True},
-            "peers": {"type": "list", "elements": "dict", "required": True, "options": peer_options()},
-            "data_path_port": {"type": "int", "default": 4789},
-            "encrypted": {"type": "bool", "default": False},
-            "seconds": {"type": "int", "default": 60},
-            "reference_clock": {"type": "float"},
-        },
-        supports_check_mode=True,
-    )
-    # the clock first, since the wait for the other hosts would count as a difference
-    run_reading(module, lambda module: {"facts": {**read_requirements(module.params), **exchange_with_firewall(module.params)}})
+    run_reading(AnsibleModule(argument_spec=options(), supports_check_mode=True), examine_host)
 
 
 if __name__ == "__main__":

@@ -206,7 +206,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.a
 
 def main() -> None:
     """Run the module."""
-    run(AnsibleModule(argument_spec=options(), supports_check_mode=True, required_by={"signing_ca_key": ["signing_ca_cert"]}), ClusterWork)
+    run(AnsibleModule(argument_spec=options(), supports_check_mode=True), ClusterWork)
 
 
 if __name__ == "__main__":

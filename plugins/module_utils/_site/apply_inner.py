@@ -61,10 +61,15 @@ def run_inner(name: str, module: Module, options: Document, outer: Any) -> Json:
     """Return the result of a module that changes something."""
     spec, build = module
     inherited = {"_ansible_check_mode": outer.check_mode, "_ansible_no_log": outer.no_log}
-    return outcome_of(lambda: reconcile.run(InnerModule(name, spec, {**options, **inherited}), build))
+    return _outcome_of(lambda: reconcile.run(InnerModule(name, spec, {**options, **inherited}), build))
 
 
-def outcome_of(start: Callable[[], None]) -> Json:
+def read_inner(name: str, spec: Mapping[str, Any], options: Document, read: Callable[[Any], Mapping[str, Any]]) -> Json:
+    """Return the result of a module that only reads. Its options stay out of the journal, since checks have headers."""
+    return _outcome_of(lambda: apply_module.run_reading(InnerModule(name, spec, {**options, "_ansible_no_log": True}), read))
+
+
+def _outcome_of(start: Callable[[], None]) -> Json:
     """Return the result with which an InnerModule ends."""
     outcome: Json = {}
     try:

@@ -11,13 +11,12 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from .._base.core import apply_module
 from .._base.core.context import ServicesContext
 from .._base.core.errors import SwarmError
 from .._base.core.progress import Watch
 from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
-from .apply_inner import InnerModule, outcome_of, run_inner
+from .apply_inner import read_inner, run_inner
 from .apply_plans import LOCAL_ENGINE
 from .model import DeployReport, ModuleCall
 
@@ -50,12 +49,7 @@ def run_checks(options: Document) -> Json:
     """Return the result of the module `_answers`."""
     from .._services.waiting import send_checks
 
-    def start() -> None:
-        # the checks have headers
-        module = InnerModule(CHECKS, send_checks.options(), {**options, "_ansible_no_log": True})
-        apply_module.run_reading(module, send_checks.run_checks)
-
-    return outcome_of(start)
+    return read_inner(CHECKS, send_checks.options(), options, send_checks.run_checks)
 
 
 def _run_changes(name: str, options: Document, outer: Any) -> Json:

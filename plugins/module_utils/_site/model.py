@@ -13,7 +13,7 @@ from .._base.core.table import Json
 
 
 class ModuleCall(TypedDict):
-    """One module that runs inside of `_deploy`."""
+    """One module that runs inside of `_deploy` or `_batch`."""
 
     name: str
     options: Json
@@ -42,6 +42,8 @@ class DeployRequest(TypedDict, total=False):
     """The modules to plan, with their options."""
     _unlisted: Sequence[str]
     """The kinds of objects in which to look for those without an entry."""
+    test_packets: Json | None
+    """The options of `_preflight_host`, which only `_host_plan` runs before the plans."""
     baseline: BaselineRequest | None
     modules: Sequence[ModuleCall]
     unlock: bool
@@ -54,6 +56,8 @@ class DeployReport(TypedDict, total=False):
 
     plans: Mapping[str, Json]
     _unlisted: Sequence[Json]
+    _tested: Json
+    """The result of the `test_packets`."""
     baseline: Baseline | None
     locked: bool
     waits_for: str

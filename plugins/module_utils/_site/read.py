@@ -11,6 +11,7 @@ from typing import Any
 
 from .._base.core.context import Context
 from .._base.core.work import Module
+from .read_host_modules import host_module
 from .read_plans import deploy_module, engine_of, plan_entries
 
 
@@ -29,23 +30,8 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
 
 def site_module(name: str) -> Module:
     """Return the module with this name. Imports no others, since Python compiles everything that a module imports, on each run."""
-    if name == "daemon_config":
-        from .._firewall.apply_daemon import DaemonAndRules
-        from .._hosts.daemon import apply as daemon
-
-        return daemon.options(), DaemonAndRules
-    if name == "host":
-        from .._hosts.settings import apply as host
-
-        return host.options(), host.build
-    if name == "firewall":
-        from .._firewall import apply as firewall
-
-        return firewall.options(), firewall.build
-    if name == "gwbridge":
-        from .._networks.gwbridge import apply as gwbridge
-
-        return gwbridge.options(), gwbridge.GwbridgeWork
+    if name in ("daemon_config", "host", "gwbridge", "firewall", "cluster", "ingress_network"):
+        return host_module(name)
     if name == "_floating":
         from .._hosts.floating_addresses import apply as floating
 
@@ -77,19 +63,11 @@ def _workload_module(name: str) -> Module:
 
 def _swarm_module(name: str) -> Module:
     """Return a module that changes the swarm."""
-    if name == "cluster":
-        from .._operations.swarm import apply as swarm
-
-        return swarm.options(), swarm.ClusterWork
     if name == "nodes":
         from .._cluster.nodes import apply as nodes
         from .._operations.maintenance.apply_drain import NodesWork
 
         return nodes.options(), NodesWork
-    if name == "ingress_network":
-        from .._operations.ingress import apply as ingress
-
-        return ingress.options(), ingress.IngressWork
     if name == "_config_users":
         from .._operations.network_replacement import apply_config_users as users
 

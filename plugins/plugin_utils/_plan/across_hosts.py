@@ -33,7 +33,7 @@ from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
-from .._roles.preflight_role.tasks import REGISTERED, collect_preflight_messages
+from .._roles.preflight_role.tasks import REGISTERED, WITH_PLAN, collect_preflight_messages
 from .._roles.stacks_role.renamed import renamed_stacks
 from .._roles.volumes_role.folders import empty_folders
 from .._roles.volumes_role.tasks import loose_databases
@@ -158,7 +158,7 @@ def _unseen(run: Run) -> list[str]:
 
 def _preflight(run: Run) -> tuple[list[str], list[str]]:
     """Return the problems and warnings of the role preflight, if the run has tested new hosts or ESP."""
-    if not any(file["role"] == "preflight" for file in run.result(LIVE_MANAGER_HOSTS).get("before_plan", ())):
+    if not any(file["role"] == "preflight" or file == WITH_PLAN for file in run.result(LIVE_MANAGER_HOSTS).get("before_plan", ())):
         return [], []
     try:
         found = collect_preflight_messages(run)

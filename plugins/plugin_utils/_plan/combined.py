@@ -117,7 +117,7 @@ class SitePlan:
         # the role cluster creates the ingress network of a new swarm
         done = {"ingress"} if "init" in actions else set()
         changing = {change.phase for change in self.changes} - done
-        return includes(self.phases, changing | actions, new_swarm="init" in actions)
+        return includes(self.phases, changing | actions)
 
     def shown(self) -> Json:
         """Return the plan as JSON."""

@@ -39,7 +39,7 @@ class Phase:
 
     The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
     the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm. A phase is also selected with the roles
-    that it is `needed_by`. A new swarm has nothing to replace, so the file `first_tasks` is enough for it.
+    that it is `needed_by`. batches.py lets neighbors share a module run.
     """
 
     name: str
@@ -51,7 +51,11 @@ class Phase:
     follows: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()
     needed_by: tuple[str, ...] = ()
-    first_tasks: str = ""
+
+    @property
+    def file(self) -> Json:
+        """Return the file of tasks, as the run includes it."""
+        return {"role": self.role, "tasks": self.tasks}
 
 
 DEMOTE = "demote"
@@ -85,7 +89,7 @@ PHASES = (
     Phase("stop_config_users", "networks", "local", "_config_users", stop_config_users, manager=True),
     Phase("local_networks", "networks", "local", "networks", create_local_networks),
     Phase("start_config_users", "networks", "local", "_config_users", start_config_users, manager=True),
-    Phase("networks", "networks", "networks", "networks", create_swarm_networks, manager=True, first_tasks="swarm"),
+    Phase("networks", "networks", "networks", "networks", create_swarm_networks, manager=True),
     # Docker would create a missing volume without its options
     Phase("volumes", "volumes", "volumes", "volumes", create_volumes, needed_by=("containers", "services", "stacks")),
     # services can need a container to become healthy, and their tasks could take its fixed address
@@ -125,12 +129,11 @@ def selected(run: Run, phase: Phase) -> bool:
     return phase.role == "live_manager" or (chosen and phase.role not in run.skipped_tags)
 
 
-def includes(planned: Collection[str], changing: Collection[str], new_swarm: bool = False) -> list[Json]:
+def includes(planned: Collection[str], changing: Collection[str]) -> list[Json]:
     """Return the files of tasks that the run includes, for the phases that are part of the plan, and those of them that have steps."""
     files = []
     for phase in PHASES:
         follows_change = phase.name in planned and not set(phase.follows).isdisjoint(changing)
         if phase.name in changing or follows_change:
-            tasks = phase.first_tasks if new_swarm and phase.first_tasks else phase.tasks
-            files.append((phase.role, tasks))
-    return [{"role": role, "tasks": tasks} for (role, tasks), _same in groupby(files)]
+            files.append(phase.file)
+    return [file for file, _same in groupby(files)]

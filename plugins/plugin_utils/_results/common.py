@@ -124,6 +124,8 @@ class HostPlan(Registered, total=False):
     notes: list[str]
     _unlisted: list[Json]
     _alone: bool
+    _underlay: list[Json]
+    """The MTUs with which the swarm was planned, if the test packets came with the plan."""
 
 
 SITE_HOST_PLAN = Result("site_host_plan", HostPlan)
@@ -135,6 +137,9 @@ class ShownPlan(Registered, total=False):
 
     roles: list[str]
     _includes: list[Json]
+    """The files of tasks of all phases with steps."""
+    _files: list[Json]
+    """The same as the run includes them: with a batch, and without those that are `_shared` with the services."""
     _shared: list[Json]
     _call: str
     """Below a `rescue`, the ID that each host records when it has completed the plan."""
@@ -156,9 +161,12 @@ class TaskFile(Registered, total=False):
 
     role: str
     tasks: str
+    phases: list[str]
+    """Those that a batch applies."""
 
 
 SITE_PHASE = Result("site_phase", TaskFile)
+HOST_BATCH = Result("__site_hosts", Registered)
 
 
 class Drains(Registered, total=False):

@@ -75,6 +75,8 @@ class Cluster(Registered, total=False):
     membership: Json
     tasks: list[str]
     _old_nodes: list[Json]
+    _joining: dict[str, str]
+    """The hosts that join, each with its role."""
 
 
 CLUSTER_RESULT = Result("cluster_result", Cluster)

@@ -147,7 +147,6 @@ class Deployed(Registered, total=False):
     """What a deploy has changed."""
 
     _release: Json
-    _contents: Json
     _removes_contents: bool
     _planned: list[Json]
 

@@ -4,6 +4,7 @@
 
 """Decides, reads and plans for an action plugin. A task does one of these, or all for a deploy."""
 
+import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -85,13 +86,15 @@ def leave_queue(action: Any, variables: Mapping[str, Any]) -> None:
         execute_module(action, DEPLOY, DeployRequest(unlock=True, _run=describe_run(variables)), variables)
 
 
-def plan_host(action: Any, variables: Mapping[str, Any]) -> Json:
-    """Return the plans of the host of the task, and on the manager those of the swarm."""
+def plan_host(action: Any, variables: Mapping[str, Any], test_packets: Json | None = None) -> Json:
+    """Return the plans of the host of the task, and on the manager those of the swarm. `_tested` is the result of the `test_packets`."""
     run = current_run(action, variables, planning=True)
     requested = requested_plans(run)
     options = _plan_options(action, run, requested)
     is_deploy = bool(run.selection) and run.host == run.live_manager
-    if not requested.entries:
+    if test_packets:
+        result = _plan(action, {**options, "test_packets": {**test_packets, "reference_clock": time.time()}}, variables)
+    elif not requested.entries:
         result = DeployReport(plans={})
     elif is_deploy and not (action._task.check_mode or requested.problems):
         result = _plan_in_turn(action, run, options, variables)
@@ -106,6 +109,7 @@ def plan_host(action: Any, variables: Mapping[str, Any]) -> Json:
         "mistakes": requested.problems,
         "notes": requested.warnings,
         "_unlisted": result.get("_unlisted", []),
+        **({"_tested": result["_tested"]} if test_packets else {}),
     }
 
 
@@ -138,8 +142,9 @@ def _is_small(entries: Sequence[Json]) -> bool:
 
 
 def _plan(action: Any, options: DeployRequest, variables: Mapping[str, Any]) -> DeployReport:
+    is_small = _is_small(options["plans"]) and "test_packets" not in options
     with without_log(action):
-        result: DeployReport = execute_module(action, DEPLOY if _is_small(options["plans"]) else HOST_PLAN, options, variables)
+        result: DeployReport = execute_module(action, DEPLOY if is_small else HOST_PLAN, options, variables)
     return result
 
 

@@ -35,7 +35,7 @@ def _cluster(run: Run) -> Json:
     if _must_read(run) or run.hosts.limits or joining_hosts(run):
         return {"prepares": True}
     states = prepare_cluster(run)
-    if states["tasks"] != ["swarm.yml"] or states["problems"] or states["faults"] or run.site.problems:
+    if states["tasks"] or states["problems"] or states["faults"] or run.site.problems:
         return {"prepares": True}
     return {"prepares": False, "warnings": states["warnings"]}
 

@@ -236,7 +236,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     if gate.refusal:
         action._task.check_mode = True
         run = replace(run, check_mode=True)
-    options, problems = _phase_options(task, run)
+    options, problems = phase_options(task, run)
     if not task.only_reads:
         problems += call_problems(action._task, run, [run.caller, run.host])
         warn_once(filter(None, [gate.warning, *play_warnings(run, task)]))
@@ -250,15 +250,20 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
     finally:
         # a task with `until` runs again
         action._task.args = given
+    return finish_phase(action, run, task, gate.judge(result))
+
+
+def finish_phase(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> Json:
+    """Record and show what the module of a phase has done, and return the result for Ansible."""
     if run.in_site and not (run.check_mode or task.only_reads or action._task.no_log):
         note_applied(result)
-    result = _for_output(action, run, gate.judge(result))
+    result = _for_output(action, run, result)
     for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
         Display().display(f"{run.host}: {note}")
     return result
 
 
-def _phase_options(task: ModuleTask[Any], run: Run) -> tuple[Json | None, list[str]]:
+def phase_options(task: ModuleTask[Any], run: Run) -> tuple[Json | None, list[str]]:
     """Return the options of the module, None if it has nothing to do, and why it must not run."""
     options = None
     problems: list[str] = []

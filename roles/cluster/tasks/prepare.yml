@@ -33,7 +33,6 @@
 
 - name: Unlock managers, or read joining hosts again
   ansible.builtin.include_tasks: "{{ cluster_tasks }}"
-  # main.yml imports swarm.yml
-  loop: "{{ cluster_states.tasks | reject('eq', 'swarm.yml') }}"
+  loop: "{{ cluster_states.tasks }}"
   loop_control:
     loop_var: cluster_tasks

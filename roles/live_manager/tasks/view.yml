@@ -9,14 +9,9 @@
   vars:
     __live_manager_without_facts: "{{ query('meshwork.swarm._hosts', 'without_facts') }}"
 
-- name: Compare the hosts
+# It also registers live_manager_host and live_manager_view.
+- name: Compare the hosts and choose a live manager
   meshwork.swarm._decide:
     what: compare_reports
   register: __live_manager_hosts
-  run_once: true
-
-- name: Choose a live manager
-  ansible.builtin.set_fact:
-    live_manager_host: "{{ __live_manager_hosts.live_manager }}"
-    live_manager_view: "{{ __live_manager_hosts.view }}"
   run_once: true

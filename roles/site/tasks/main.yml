@@ -38,7 +38,7 @@
             name: "meshwork.swarm.{{ site_phase.role }}"
             tasks_from: "{{ site_phase.tasks }}"
             rolespec_validate: false
-          loop: "{{ site_plan._includes | default([]) }}"
+          loop: "{{ site_plan._files | default([]) }}"
           loop_control:
             loop_var: site_phase
             label: "{{ site_phase.tasks }}"

@@ -54,14 +54,7 @@
     name: "meshwork.swarm.{{ site_phase.role }}"
     tasks_from: "{{ site_phase.tasks }}"
     rolespec_validate: false
-  loop: "{{ site_plan._includes | reject('in', site_plan._shared) | list }}"
+  loop: "{{ site_plan._files }}"
   loop_control:
     loop_var: site_phase
     label: "{{ site_phase.tasks }}"
-
-# The role services has these names for them
-- name: Store the results of the secrets and configs  # noqa: var-naming[no-role-prefix]
-  ansible.builtin.set_fact:
-    services_secrets_result: "{{ __services_result._contents.secrets }}"
-    services_configs_result: "{{ __services_result._contents.configs }}"
-  when: site_plan._shared | length > 0 and __services_result._contents is defined

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_deploy` of a simulated host. It does the jobs of other modules, and `run` logs and answers each of them."""
+"""The modules of a simulated host that do the jobs of other modules, such as `_deploy`. `run` logs and answers each job."""
 
 
 def serve(options, run):
@@ -13,6 +13,9 @@ def serve(options, run):
         result = _run_modules(options, run)
         # Ansible collects the warnings of all modules of a process, and returns them with the outer one
         return {**result, "warnings": [warning for outcome in result["outcomes"] for warning in outcome.pop("warnings", ())]}
+    if "test_packets" in options:
+        tested = run("_preflight_host", options["test_packets"])
+        return tested if tested.get("failed") else {**_plan(options, run), "_tested": tested}
     if options.get("unlock"):
         return run("_unlock", options)
     return _plan(options, run)

@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The module runs of the playbook site. Each one costs a host a second or two, and each different module costs the controller as much."""
 
+import json
+from pathlib import Path
+
 import pytest
 
 from . import conftest
@@ -12,6 +15,7 @@ OBJECTS = {
     "swarm_networks": [{"name": "front"}],
     "swarm_services": [{"name": "web", "image": "nginx:1.27", "networks": ["front"]}],
 }
+CREATED = {"steps": [{"action": "create", "description": "create the network"}]}
 OF_EACH_HOST = ["cluster_info", "_preflight_host", "_host_plan", "host", "firewall"]
 """The modules of a new host before it becomes a member."""
 
@@ -23,7 +27,7 @@ def runs(done: Played, host: str) -> list[str]:
 def first_site(play: Play, refusing: str = "", **changed: dict) -> Played:
     nodes = {"m1": Node("manager", swarm="", refusing=refusing), "w1": Node(swarm=""), "w2": Node(swarm="")}
     on_each_host = {"*": {}, "host": CHANGED, "firewall": CHANGED, **changed}
-    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CHANGED, "services": CHANGED}
+    on_manager = {"cluster": {"steps": [{"action": "init", "description": "create a swarm"}]}, "networks": CREATED, "services": CHANGED}
     volumes = {"swarm_volumes": [{"name": "data"}]} if "volumes" in changed else {}
     return play("site", nodes, plans={"*": on_each_host, "m1": on_manager}, **OBJECTS, **volumes)
 
@@ -34,13 +38,16 @@ def test_the_module_runs_of_a_first_site(play: Play) -> None:
     assert done.returncode == 0, done.output
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
     assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
+    processes = {host: [module for name, module in done.runs if name == host] for host in ("w1", "m1")}
+    assert processes["w1"] == ["cluster_info", "_host_plan", "_batch", "_batch"]
+    assert processes["m1"] == ["cluster_info", "_host_plan", "_batch", "_batch", "_batch", "_deploy"]
 
 
 @pytest.mark.parametrize(("failing", "later"), [("host", "firewall"), ("networks", "services")])
 def test_a_first_site_ends_with_its_first_failure(play: Play, failing: str, later: str) -> None:
     done = first_site(play, refusing=failing)
     assert done.returncode == 2, done.output
-    assert "The host has refused." in done.text
+    assert f"In the phase {failing}: The host has refused." in done.text
     assert failing in runs(done, "m1")
     assert later not in runs(done, "m1")
 
@@ -76,3 +83,64 @@ def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_ob
     done = play("site", nodes, plans={"*": {"*": {}}}, swarm_volumes=[{"name": "data"}], **contents, **OBJECTS)
     assert done.returncode == 0, done.output
     assert {host: runs(done, host) for host in nodes} == {host: ["cluster_info", "_host_plan"] for host in nodes}
+
+
+OF_HOSTS = {"*": {}, "engine": CHANGED, "host": CHANGED, "firewall": CHANGED}
+
+
+def batches(done: Played, host: str) -> list[str]:
+    return [module for name, module in done.runs if name == host and module not in ("cluster_info", "_host_plan", "_answers", "_lock")]
+
+
+def test_a_change_of_several_phases_is_one_module_run(play: Play) -> None:
+    done = play("site", {"m1": Node("manager"), "w1": Node()}, plans={"*": OF_HOSTS})
+    assert done.returncode == 0, done.output
+    assert batches(done, "w1") == ["_batch"]
+    assert runs(done, "w1")[2:] == ["daemon_config", "host", "cluster_info", "firewall"]
+
+
+@pytest.mark.parametrize(
+    "left", [{"_restart_reason": "log-driver"}, {"saved_availability": "active"}, {"_install": {"venv": True}}]
+)
+def test_the_restart_of_one_member_comes_before_the_firewall_of_all_hosts(play: Play, left: dict) -> None:
+    plans = {"*": OF_HOSTS, "w1": {"engine": {**CHANGED, "results": left}}}
+    done = play("site", {"m1": Node("manager"), "w1": Node(), "w2": Node()}, plans=plans)
+    assert done.returncode == 0, done.output
+    assert batches(done, "w2") == ["daemon_config", "host", "firewall"]
+
+
+def test_the_packages_of_a_new_host_keep_their_tasks(play: Play) -> None:
+    installs = {"engine": {**CHANGED, "results": {"_install": {"packages": ["docker.io"]}}}}
+    done = play("site", {"m1": Node("manager"), "w1": Node(swarm="")}, plans={"*": OF_HOSTS, "w1": installs})
+    assert done.returncode == 0, done.output
+    assert batches(done, "w1") == ["daemon_config", "_batch", "_batch"]
+
+
+def test_a_restart_that_the_plan_did_not_have_is_not_left_out(play: Play) -> None:
+    found = conftest.answers("w1", {"w1": Node()}, {}, {})["daemon_config"]
+    waiting = Node(results={"daemon_config": {**found, "_restart_reason": "log-driver"}})
+    done = play("site", {"m1": Node("manager"), "w1": waiting, "w2": Node()}, plans={"*": OF_HOSTS})
+    assert done.returncode == 0, done.output
+    assert done.of("daemon_config")["w1"].get("restart") is True
+
+
+def test_the_other_workers_are_not_read_again_for_a_worker_that_joins(play: Play) -> None:
+    done = play("site", {"m1": Node("manager"), "w1": Node(), "w2": Node(swarm="")}, plans={"*": {"*": {}}})
+    assert done.returncode == 0, done.output
+    assert [runs(done, host).count("cluster_info") for host in ("w1", "w2")] == [1, 2]
+    assert "nodes" in done.of("cluster_info")["m1"]["gather"]
+
+
+@pytest.mark.parametrize("verbosity", ["-v", "-vvvv"])
+def test_no_token_is_shown_or_kept(play: Play, tmp_path: Path, verbosity: str) -> None:
+    report = conftest.answers("m1", {"m1": Node("manager"), "w1": Node(swarm="")}, {}, {})["cluster_info"]
+    manager = Node("manager", results={"cluster_info": {**report, "join_tokens": {"worker": "SWMTKN-1-of-workers"}}})
+    # the simulated manager has the tokens in each report, so only the tasks from the swarm on count
+    later = {"ansible.builtin.debug": {"var": "cluster_tokens"}}
+    own = tmp_path / "own.yml"
+    own.write_text(json.dumps([{"hosts": "swarm", "gather_facts": False, "roles": ["meshwork.swarm.site"], "tasks": [later]}]))
+    done = play(str(own), {"m1": manager, "w1": Node(swarm="")}, verbosity, plans={"*": {"*": {}}})
+    assert done.returncode == 0, done.output
+    assert done.of("membership")["w1"]["join_token"] == "SWMTKN-1-of-workers"
+    assert "SWMTKN" not in done.output.partition("Create the swarm, or update its settings")[2]
+    assert "cluster_tokens" in done.output

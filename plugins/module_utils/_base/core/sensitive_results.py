@@ -48,6 +48,7 @@ FOR_LATER_TASKS = frozenset(
             "_unmounted",
             "_has_files",
             "_test",
+            "_tested",
             "_move",
         ),
     }

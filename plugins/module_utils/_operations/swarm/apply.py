@@ -53,6 +53,8 @@ class ClusterWork(Reconciliation[Cluster]):
         check_swarm(values)
         if params["signing_ca_key"]:
             check_key(params["signing_ca_key"])
+        if params["signing_ca_key"] and not params["signing_ca_cert"]:
+            raise SwarmError("signing_ca_key: this key needs its certificate. Set signing_ca_cert, too.")
         addresses = read_addresses(params)
         self.requested = RequestedCluster(
             values,

@@ -134,17 +134,16 @@ def prepare_cluster(run: Run) -> MemberStates:
     The join of such a host can have succeeded after the firewall has changed. It also reads them if services wait for a lost node.
     """
     if run.live_manager and (stranded := stranded_hosts(run)):
-        return {"tasks": ["stranded.yml", "read_again.yml", "swarm.yml"], "stranded": stranded}
+        return {"tasks": ["stranded.yml", "read_again.yml"], "stranded": stranded}
     joining = any(run.info_of(name)["membership"]["state"] in ("pending", "error") for name in run.active)
     can_lack_data = joining_hosts(run) and waiting_services(run, run.live_manager)
     if joining or can_lack_data or (run.hosts.manager in run.targeted and run.hosts.manager not in run.active):
-        return {"tasks": ["read_again.yml", "swarm.yml"]}
+        return {"tasks": ["read_again.yml"]}
     found = judge_member_states(run)
     if not run.in_site:
         for name in run.active:
             found["warnings"] += [f"{name}: {text}" for text in bridge_warnings(replace(run, host=name))]
-    tasks = ["unlock.yml", "swarm.yml"] if found["unlock"] else ["swarm.yml"]
-    return {**found, "tasks": tasks}
+    return {**found, "tasks": ["unlock.yml"] if found["unlock"] else []}
 
 
 @module_task()
@@ -160,26 +159,29 @@ def after_swarm(run: Run, result: Json) -> Json:
     """Add the next tasks of the role cluster.
 
     A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
+    In `site`, that and the tokens share the module run of the swarm.
     """
-    roles = set(joining_hosts(run).values())
+    joining = joining_hosts(run)
     created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
     tasks = []
-    if created and ingress_options(run):
+    if created and ingress_options(run) and not run.in_site:
         tasks.append("ingress.yml")
     old_nodes = [{"id": node, "name": host, "role": "worker"} for node, host in demoted_nodes(run).items()]
     if old_nodes:
         tasks.append("old_managers.yml")
-    if roles:
+    if joining and not run.in_site:
         tasks.append("tokens.yml")
-        if "manager" in roles:
-            tasks.append("join_managers.yml")
+    if "manager" in joining.values():
+        tasks.append("join_managers.yml")
+    if joining and not run.in_site:
         tasks.append("join.yml")
-    changed = not run.check_mode and (roles or old_nodes or result.get("changed"))
-    if changed:
+    if joining and run.in_site:
+        tasks.append("join_and_read.yml")
+    elif not run.check_mode and (joining or old_nodes or result.get("changed")):
         tasks.append("changed.yml")
     elif list_node_repairs(run)["tasks"]:
         tasks.append("repair.yml")
-    return {**result, "tasks": tasks, "_old_nodes": old_nodes}
+    return {**result, "tasks": tasks, "_old_nodes": old_nodes, "_joining": joining}
 
 
 @module_task(after=after_swarm, on_manager=True, variables=("cluster_settings", "cluster_signing_ca_key"))

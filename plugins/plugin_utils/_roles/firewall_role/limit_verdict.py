@@ -15,7 +15,7 @@ from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.tasks import decision
-from ..._results.common import FIREWALL_LIMITS
+from ..._results.common import FIREWALL_LIMITS, HOST_BATCH
 from ..._results.hosts import FIREWALL_RESULT
 from ..entries import present
 from ..services_role.ports import ports_of
@@ -144,7 +144,8 @@ def failed_node_problems(run: Run) -> list[str]:
     judged = [answer["firewall_request"]["host"] for answer in run.result(FIREWALL_LIMITS).get("results", ())]
     problems = []
     for host, report in _failed_members(run).items():
-        applied = run.site[host].result(FIREWALL_RESULT)
+        # a batch that fails registers no results of its parts
+        applied = {} if run.site[host].result(HOST_BATCH).get("failed") else run.site[host].result(FIREWALL_RESULT)
         has_rules = "rules" in applied and not applied.get("failed") and not applied.get("left")
         if host in judged or has_rules:
             continue

@@ -35,6 +35,7 @@ from ..firewall_role.tasks import future_managers
 from ..floating_role.tasks import share
 from ..networks_role.requested import defined_network, overlay_subnets, requested_ingress, stack_networks, swarm_networks
 from ..preflight_role.encryption import newly_encrypted
+from ..preflight_role.tasks import WITH_PLAN
 from ..services_role.ports import new_ports, wants_taken_port
 from ..volumes_role.tasks import mounting_services, removes_volumes
 
@@ -179,7 +180,6 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     attachments = (run.selects("attachments") or run.selects("containers")) and has_containers(run)
     # also with --skip-tags images: without the references, services would get other images
     images = replace(run, skipped_tags=()).selects("images", "services", "stacks")
-    at_once = int(run.own.raw.get("ansible_forks", 0)) >= len(run.active)
     refused = hosts.address_problems or (hosts.join_problems and run.selects("cluster"))
     joins = view["new_hosts"] and run.selects("cluster", "preflight") and not refused
     encrypts = hosts.newly_encrypted and not refused
@@ -198,5 +198,12 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     if not run.own_play and needed_paths(run, hosts):
         includes.append({"role": "cluster", "tasks": "read_paths"})
     if joins or encrypts:
-        includes.append({"role": "preflight", "tasks": "hosts" if at_once else "background"})
+        includes.append(_preflight_file(run))
     return includes
+
+
+def _preflight_file(run: Run) -> Json:
+    """Return the tasks for the test packets, which all hosts must exchange at the same time."""
+    if int(run.own.raw.get("ansible_forks", 0)) < len(run.active):
+        return {"role": "preflight", "tasks": "background"}
+    return {"role": "preflight", "tasks": "hosts"} if run.selection else WITH_PLAN

@@ -24,6 +24,8 @@ from .encryption import member_options, unrelated_checks, untested_hosts
 from .model import Preflight, Result
 
 REGISTERED = (PREFLIGHT_HOST, PREFLIGHT_JOB)
+WITH_PLAN = {"role": "site", "tasks": "test_and_plan"}
+"""The file of tasks in which the test packets share the module run of the plan."""
 
 
 @module_task(problems=lambda run: run.hosts.address_problems, only_reads=True)

@@ -48,7 +48,9 @@ def deploy_services(run: Run) -> Json | None:
     """Return the services of the inventory, with the options of the modules that share their module run."""
     options = without_waits(run, "services", services_options(run))
     options = with_planned(run, "services", options)
-    shared = {share.side: {module: task(run) for module, task in share.tasks.items()} for share in current_shares(run)}
+    shared: dict[str, Json] = {}
+    for share in current_shares(run):
+        shared.setdefault(share.side, {}).update({module: task(run) for module, task in share.tasks.items()})
     return {**options, SHARED: shared} if options and shared else options
 
 
