@@ -60,3 +60,23 @@ def test_after_a_day_an_unverified_release_has_worked_if_it_runs(shop, tag, imag
     shop.settle()
     shop.wait(days=3)
     assert worked(shop) == image
+
+
+@pytest.mark.parametrize("mark", ["paused", "unverified"])
+@pytest.mark.parametrize(("days", "returns"), [(0, True), (90, False)])
+def test_an_outage_brings_back_the_earlier_build_only_on_the_day_of_the_release(shop, mark, days, returns):
+    shop.entry, shop.options = {"check_image": True}, {"_compare_tags": True}
+    builds = []
+    for build in ("one", "two"):
+        shop.engine.distribution.builds["web:1"] = build
+        shop.has_database = build == "one" or mark == "paused"
+        assert shop.deploy("1")["failed"] != shop.has_database
+        builds.append(image_of(shop.document()["Spec"]))
+    swarm = shop.engine.managed()
+    if mark == "paused":
+        swarm.services[shop.document()["ID"]]["UpdateStatus"] = {"State": "paused", "StartedAt": f"{shop.engine.now:%FT%TZ}"}
+    shop.has_database, shop.options = True, {}
+    shop.wait(days=days)
+    swarm.tasks[-1]["Status"].update(State="failed", Err="task: non-zero exit (1)")
+    shop.deploy("1")
+    assert builds[0] != builds[1] and image_of(shop.document()["Spec"]) == builds[0 if returns else 1]

@@ -13,7 +13,7 @@ from typing import Any
 from ..._base.core.context import ServicesContext
 from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.stack import IMAGE_LABEL, stack_of
-from ..._base.core.table import Document, parse
+from ..._base.core.table import Document, dig, parse
 from ..._base.engine.releases import subject_of
 from ..planner.fingerprints import changed_options, differing, places, release_options
 from ..planner.model import RequestedServices, Services
@@ -71,6 +71,14 @@ class Recording:
         leaving = [item.name for item in requested.items if item.state == "absent" and item.name in requested.unasked]
         specs.update(dict.fromkeys(filter(self._came_with_failure, leaving)))
         return {name: spec for name, spec in specs.items() if spec is None or changed_options(spec, services[name]["Spec"])}
+
+    def is_recent(self, name: str) -> bool:
+        """Return whether the current release of a service is from the last day, as far as its record or Docker says."""
+        history = self._records.of_service(name)
+        release = history.record.unverified.get(name)
+        if release and history.is_about_current_spec(name):
+            return not is_older(release.time, history.clock)
+        return not is_older(dig(history.services[name], ("UpdateStatus", "StartedAt")) or "", history.clock)
 
     def _came_with_failure(self, name: str) -> bool:
         """Return whether a deploy of the last day has created a service, and has then failed at any service of its stack."""
