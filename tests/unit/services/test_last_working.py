@@ -4,7 +4,11 @@
 
 """The planner gets the last release that worked, for each service whose current one has not."""
 
+from unittest.mock import patch
+
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import data_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.risks import DataReport
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.last_working import last_working
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.read_history import Records
@@ -80,3 +84,19 @@ def test_an_outage_brings_back_the_earlier_build_only_on_the_day_of_the_release(
     swarm.tasks[-1]["Status"].update(State="failed", Err="task: non-zero exit (1)")
     shop.deploy("1")
     assert builds[0] != builds[1] and image_of(shop.document()["Spec"]) == builds[0 if returns else 1]
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"), [({"image": "postgres:17"}, "on no named volume"), ({"volumes": ["/data"]}, "in an anonymous volume")]
+)
+def test_a_failed_release_that_has_kept_the_task_is_no_consent_to_the_loss_of_its_files(shop, options, reason):
+    shop.web.update(options)
+    shop.running = lambda: {"web": "1"}
+    with patch.object(data_steps, "report", return_value=DataReport()):
+        assert not shop.deploy("1")["failed"]
+    shop.web["deploy"]["labels"]["meshwork.swarm.check"] = '{"port": 80, "status": 204}'
+    assert shop.deploy("1")["failed"]
+    shop.web["environment"] = {"A": "b"}
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    assert reason in str(shop.plans["stack_services"]["problems"])
