@@ -52,7 +52,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     names = entry.get("keep_env") or ()
     variables = {**shell, **env}
     earlier = last.get("defaults", {})
-    defaults = _defaults(names, env, last)
+    defaults = _defaults(names, env, shell, last)
     inherited = []
     for name in names:
         if name in last.get("set", ()):
@@ -83,11 +83,15 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     return _with_completed_jobs(_with_deploy(stack, replace(deploy, notes=notes), users), last.get("jobs", {}), deploy, load_with)
 
 
-def _defaults(names: Sequence[str], env: Mapping[str, str], last: Document) -> dict[str, str]:
-    """Return the values that the inventory has itself. Ansible hides one that `-e` overrides, so it counts as unchanged."""
+def _defaults(names: Sequence[str], env: Mapping[str, str], shell: Mapping[str, str], last: Document) -> dict[str, str]:
+    """Return the values that the inventory has itself.
+
+    One counts as unchanged if `-e` hides it, or if it equals that of the `shell`, from which a lookup can have read it.
+    """
     defaults = {name: env.get(name, "") for name in names if name not in last.get("set", ())}
     overridden = {name: _text(value) for name, value in last.get("overridden", {}).items()}
-    known = {**last.get("defaults", {}), **overridden, **defaults}
+    own = {name: value for name, value in {**overridden, **defaults}.items() if not value or value != shell.get(name)}
+    known = {**last.get("defaults", {}), **own}
     return {name: known[name] for name in names if name in known}
 
 

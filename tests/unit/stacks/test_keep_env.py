@@ -212,3 +212,11 @@ def test_a_record_without_the_value_of_the_inventory_keeps_its_own_and_says_how_
     monkeypatch.delenv("APP_IMAGE")
     app.env["APP_IMAGE"] = "app:6"
     assert app.deploy()["changed"] and app.images()["web"] == "app:6"
+
+
+def test_a_value_that_the_inventory_looks_up_in_the_environment_is_kept(app, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setenv("APP_IMAGE", "app:5")
+        patch.setitem(app.env, "APP_IMAGE", "app:5")
+        app.deploy()
+    assert not app.deploy()["changed"] and app.images()["web"] == "app:5"
