@@ -84,6 +84,7 @@ MISTAKES = {
     "address of node2": "swarm_networks: [{name: a, subnet: 10.7.0.0/24}]\nswarm_address: '10.{{ 5 + ansible_host[-1] | int }}.0.9'",
     "address of node1": "swarm_ingress: {subnet: 10.6.0.0/24}\nswarm_address: '10.{{ 5 + ansible_host[-1] | int }}.0.9'",
     "docker_gwbridge": "swarm_networks: [{name: a, subnet: 10.1.0.0/24}]\nswarm_gwbridge: {subnet: 10.1.0.0/16}",
+    ": 'Sun 05:00'": "swarm_backups: [{name: a, folders: [/a], repository: /srv, password: long-enough, schedule: '0 5 * * 0'}]",
     ": '03:00'": "swarm_services: [{name: a, image: app, mode: replicated-job, labels: {meshwork.swarm.schedule: '0 3 * * *'}}]",
     "live-restore": "engine_daemon: {live-restore: true}",
     "prune_days": "host_prune_days: -1",

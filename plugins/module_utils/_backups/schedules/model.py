@@ -15,7 +15,7 @@ from ..._base.core.errors import InvalidEntry, InvalidOptions, at
 from ..._base.core.item import parse_items
 from ..._base.core.table import Document
 from ..._base.timers.urls import URL_FIX, is_url
-from ..._services.spec.schedule import CALENDAR_EVENT
+from ..._services.spec.calendar_event import is_malformed, schedule_fix
 from ..restic.databases import DATABASES
 from ..restic.model import URLS, Settings, ssh_destination
 from ..restic.records import read_record
@@ -167,8 +167,8 @@ def _mistakes_in_values(entry: Document) -> Mistakes:
         if _OWN_ENV.fullmatch(name) or not re.fullmatch(r"\w+", name):
             yield "env", "a name is not valid. Use letters, digits and _, and the options repository and password for these two."
     for option in ("schedule", "test_schedule"):
-        if entry[option] is not None and not re.fullmatch(CALENDAR_EVENT, entry[option]):
-            yield option, f"{entry[option]!r} is not valid. Use a calendar event of systemd.time(7), such as '03:00'."
+        if entry[option] is not None and is_malformed(entry[option]):
+            yield option, f"{entry[option]!r} is not valid. {schedule_fix(entry[option])}."
     counts = [count for count in (entry["keep"] or {}).values() if count is not None]
     if counts and (min(counts) < 0 or not max(counts)):
         yield "keep", "no number can be negative, and one must be above 0. To keep all snapshots, set `keep: {}`."
