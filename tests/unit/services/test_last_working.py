@@ -4,7 +4,11 @@
 
 """The planner gets the last release that worked, for each service whose current one has not."""
 
+from unittest.mock import patch
+
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import data_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.risks import DataReport
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.progress.read import ServiceList
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.last_working import last_working
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.releases.read_history import Records
@@ -60,3 +64,39 @@ def test_after_a_day_an_unverified_release_has_worked_if_it_runs(shop, tag, imag
     shop.settle()
     shop.wait(days=3)
     assert worked(shop) == image
+
+
+@pytest.mark.parametrize("mark", ["paused", "unverified"])
+@pytest.mark.parametrize(("days", "returns"), [(0, True), (90, False)])
+def test_an_outage_brings_back_the_earlier_build_only_on_the_day_of_the_release(shop, mark, days, returns):
+    shop.entry, shop.options = {"check_image": True}, {"_compare_tags": True}
+    builds = []
+    for build in ("one", "two"):
+        shop.engine.distribution.builds["web:1"] = build
+        shop.has_database = build == "one" or mark == "paused"
+        assert shop.deploy("1")["failed"] != shop.has_database
+        builds.append(image_of(shop.document()["Spec"]))
+    swarm = shop.engine.managed()
+    if mark == "paused":
+        swarm.services[shop.document()["ID"]]["UpdateStatus"] = {"State": "paused", "StartedAt": f"{shop.engine.now:%FT%TZ}"}
+    shop.has_database, shop.options = True, {}
+    shop.wait(days=days)
+    swarm.tasks[-1]["Status"].update(State="failed", Err="task: non-zero exit (1)")
+    shop.deploy("1")
+    assert builds[0] != builds[1] and image_of(shop.document()["Spec"]) == builds[0 if returns else 1]
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"), [({"image": "postgres:17"}, "on no named volume"), ({"volumes": ["/data"]}, "in an anonymous volume")]
+)
+def test_a_failed_release_that_has_kept_the_task_is_no_consent_to_the_loss_of_its_files(shop, options, reason):
+    shop.web.update(options)
+    shop.running = lambda: {"web": "1"}
+    with patch.object(data_steps, "report", return_value=DataReport()):
+        assert not shop.deploy("1")["failed"]
+    shop.web["deploy"]["labels"]["meshwork.swarm.check"] = '{"port": 80, "status": 204}'
+    assert shop.deploy("1")["failed"]
+    shop.web["environment"] = {"A": "b"}
+    with pytest.raises(AssertionError):
+        shop.deploy("1")
+    assert reason in str(shop.plans["stack_services"]["problems"])
