@@ -5,7 +5,7 @@
 """Which calls of our roles or modules the loaded files can have. One that a failure has skipped leaves no record of its entries."""
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from ansible import context
@@ -31,15 +31,18 @@ def skipped_calls(loader: Any) -> str:
     path = rescued_calls(loaded_files(loader)) if rescued else ""
     if not path:
         return ""
-    fix = "Correct the failure, or move the call or the include out of this block"
+    fix = "Correct the failure, or move the call, the include or the task `meta` out of this block"
     return f"a task has failed on {list_names(rescued)}, and a block with `rescue` in {path} can have skipped a call. {fix}"
 
 
 def rescued_calls(files: Files) -> str:
-    """Return the first file of the user that has a call inside of a block with `rescue`. Ansible does not record which block has failed."""
+    """Return the first file of the user with a block whose failure can skip a call. Ansible does not record which block has failed."""
     for path, content in _of_user(files).items():
-        if any(task.get("rescue") and _can_call(task.get("block"), (path,), files) for task in _tasks(content)):
-            return path
+        for task in (task for task in _tasks(content) if task.get("rescue")):
+            if _can_have(_is_call, task.get("block"), (path,), files):
+                return path
+            if any(_can_have(_ends_work, task.get(section), (path,), files) for section in ("rescue", "always")):
+                return path
     return ""
 
 
@@ -79,16 +82,24 @@ def _tasks(listed: Any) -> Iterator[Mapping[str, Any]]:
                 yield from _tasks(task.get(section))
 
 
-def _can_call(tasks: Any, paths: tuple[str, ...], files: Files) -> bool:
-    """Return whether tasks have a call. They are in the last of the `paths`, which include each other. An unread file can have one."""
+def _is_call(action: str, options: Any) -> bool:
+    return action in WITH_ENTRIES or (action in ("action", "local_action") and COLLECTION in str(options))
+
+
+def _ends_work(action: str, options: Any) -> bool:
+    return action == "meta" and str(options).startswith("end_")
+
+
+def _can_have(is_meant: Callable[[str, Any], bool], tasks: Any, paths: tuple[str, ...], files: Files) -> bool:
+    """Return whether tasks have such an action. They are in the last of the `paths`, which include each other. An unread file can."""
     for task in _tasks(tasks):
         for keyword, options in task.items():
             action = str(keyword).rpartition(".")[2]
-            if action in WITH_ENTRIES or (action in ("action", "local_action") and COLLECTION in str(options)):
+            if is_meant(action, options):
                 return True
             if action in ("include_tasks", "import_tasks", "include_role", "import_role"):
                 included = _included(action, options, paths[-1], files)
-                if not included or any(_can_call(files[path], (*paths, path), files) for path in included if path not in paths):
+                if not included or any(_can_have(is_meant, files[path], (*paths, path), files) for path in included if path not in paths):
                     return True
     return False
 

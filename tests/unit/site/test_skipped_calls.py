@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Only a block with `rescue` that can have a call keeps the role prune from its work."""
+"""Only a block with `rescue` that can skip a call keeps the role prune from its work."""
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.skipped_calls import ROLES, leads_to_prune, rescued_calls
@@ -37,6 +37,25 @@ FILES = {
 def test_which_block_can_skip_a_call(task, can_skip):
     play = {"hosts": "swarm", "tasks": [{"block": [OTHER, task], "rescue": [OTHER]}, OURS]}
     assert rescued_calls({**FILES, "/p/site.yml": [play]}) == ("/p/site.yml" if can_skip else "")
+
+
+@pytest.mark.parametrize("section", ["rescue", "always"])
+@pytest.mark.parametrize(
+    ("task", "can_skip"),
+    [
+        ({"meta": "end_host"}, True),
+        ({"ansible.builtin.meta": "end_play"}, True),
+        ({"block": [{"meta": "end_role"}]}, True),
+        ({"import_tasks": "give_up.yml"}, True),
+        ({"include_tasks": "optional.yml"}, False),
+        ({"include_tasks": "{{ team }}.yml"}, True),
+        ({"meta": "flush_handlers"}, False),
+    ],
+)
+def test_a_rescue_that_ends_the_work_skips_the_calls_after_its_block(section, task, can_skip):
+    play = {"hosts": "swarm", "tasks": [{"block": [OTHER], "rescue": [OTHER], section: [task]}, OURS]}
+    files = {**FILES, "/p/give_up.yml": [{"meta": "end_play"}], "/p/site.yml": [play]}
+    assert rescued_calls(files) == ("/p/site.yml" if can_skip else "")
 
 
 @pytest.mark.parametrize(
