@@ -87,6 +87,9 @@ class DockerGuard:
             with stored.noting_errors():
                 family.note(process, stored.saved[family.number], stored.unread_tables(family.number))
         changed = [family for family in self._families if process and family.has_news]
+        # a connection to docker.socket would start a Docker again that a user stops just now
+        if changed and docker_state(self._host) not in ("active", "reloading"):
+            changed = []
         uses_nftables = any(family.copy.program == NFT for family in changed)
         facts = self._facts.read(uses_nftables, [port for family in changed for port in family.mesh_ports()]) if changed else None
         differing = [family for family in changed if facts and family.compare(facts)]

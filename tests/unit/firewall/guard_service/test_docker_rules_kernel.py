@@ -126,6 +126,7 @@ class Guarded(Host):
         self.docker = DockerGuard(self, lambda: self.now)
 
     def facts(self) -> Facts:
+        assert self.state in ("active", "reloading"), "a connection to docker.socket starts a Docker that a user stops"
         interfaces = {"docker0", *(name for _index, name in socket.if_nameindex())}
         listening = [binding.name for bindings in self.bindings.values() for binding in bindings]
         return Facts(interfaces, self.bridges, self.answers, self.owners if self.answers else None, self.bindings, listening, encrypts=True)
