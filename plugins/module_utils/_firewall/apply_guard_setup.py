@@ -23,6 +23,7 @@ from .._base.system.host import Host
 from .._base.system.program_copy import lasting_python, old_copies, sources_of
 from . import apply_guard
 from .backends.apply_iptables_boot import NOTE
+from .docker_copy.read_copy import read_closed
 from .rules import guard
 from .rules.guard import Guard, guard_steps
 
@@ -41,6 +42,7 @@ def read_guard(host: Host, requested: bool) -> guard.Guard:
         enabled=host.exists(guard.WANTED_LINK),
         running=host.exists(guard.RUNNING),
         can_mark=not host.exists(guard.NO_MARKS),
+        closes_ports=bool(read_closed(host)),
         outdated={path: text for path, text in files.items() if host.read(path) != text},
         old_copies=old_copies(guard.PACKAGE, files) if requested else (),
     )

@@ -107,4 +107,4 @@ def can_restore(host: Host) -> bool:
 
 def read_closed(host: Host) -> list[str]:
     """Return the ports that the guard keeps closed, because another program has lost its limit."""
-    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed}) if host.exists(guard.WANTED_LINK) else []
+    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed})

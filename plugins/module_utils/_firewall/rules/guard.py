@@ -61,13 +61,14 @@ NO_SYSTEMD_WARNING = (
 class Guard:
     """The guard on a host. `outdated` has the new text of each file that differs.
 
-    `unprotected` are the encrypted networks in use that lack its table.
+    `unprotected` are the encrypted networks in use that lack its table. With `closes_ports`, it has rules that outlast a pause.
     """
 
     installed: bool = False
     enabled: bool = False
     running: bool = False
     can_mark: bool = True
+    closes_ports: bool = False
     outdated: Mapping[str, str] = field(default_factory=dict)
     old_copies: Sequence[Action] = ()
     unprotected: Sequence[str] = ()
@@ -134,7 +135,9 @@ def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[S
     if not requested:
         if not found.installed:
             return ()
-        actions = [
+        # only a guard that runs removes its rules
+        actions = [Command(("systemctl", "start", UNIT))] if found.closes_ports and not found.running else []
+        actions += [
             Command(("systemctl", "disable", "--now", UNIT)),
             Command(("rm", "-rf", PACKAGE)),
             RemoveFolder(FOLDER),

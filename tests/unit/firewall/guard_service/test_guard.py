@@ -155,6 +155,16 @@ def test_the_run_and_the_doctor_name_a_port_that_the_guard_keeps_closed(guarded:
     assert planned(guarded, options, keep_rules=False).faults == ()
 
 
+@pytest.mark.parametrize("change", [{"keep_rules": False}, {"state": "absent"}])
+@pytest.mark.parametrize("gone", [(), (guard.RUNNING,), (guard.RUNNING, guard.WANTED_LINK)], ids=["running", "paused", "disabled"])
+@pytest.mark.parametrize("closed", [[], ["5432/tcp"]])
+def test_a_paused_guard_opens_its_closed_ports_before_it_goes(guarded, options, closed, gone, change) -> None:
+    guarded.files[guard.DOCKER_COPY[4]] = Memory(closed=closed).text()
+    guarded.paths.difference_update(gone)
+    first = planned(guarded, options, **change).steps[0].call.actions[0]
+    assert first.argv[1] == ("start" if closed and gone else "disable")
+
+
 def test_the_copy_of_the_program_needs_only_the_standard_library(tmp_path: Path) -> None:
     for path, text in program_files().items():
         file = tmp_path / Path(path).relative_to(guard.FOLDER)
