@@ -38,7 +38,8 @@ def _host_problems(task: Any, run: Run) -> list[str]:
         return [f"{ONE_PLAN}, and the play has hosts that are in no group of the swarm: {list_names(others)}. {fix}"]
     if missing := sorted(set(members).difference(run.targeted)):
         return [f"{ONE_PLAN}, and the play lacks {list_names(missing)}. {fix}"]
-    if skipping := [host for host in run.active if run.info_of(host).get("skipped")]:
+    # a host that skips an include has no report at all
+    if skipping := [host for host in run.active if not run.info_of(host) or run.info_of(host).get("skipped")]:
         return [f"{ONE_PLAN}, and its condition is false for {list_names(skipping)}. {fix}"]
     # only a `rescue` keeps such a host in the play
     if failed := [host for host in run.active if run.info_of(host).get("failed")]:

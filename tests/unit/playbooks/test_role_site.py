@@ -114,6 +114,7 @@ def test_a_block_with_a_rescue_can_succeed(play, tmp_path):
         ({"strategy": "free"}, "Set `strategy: linear`"),
         ({"roles": [{"role": SITE, "when": "inventory_hostname == 'm1'"}]}, "its condition is false for w1"),
         ({"roles": [{"role": SITE, "when": "inventory_hostname == 'w1'"}]}, "its condition is false for m1"),
+        ({"tasks": [{"include_role": {"name": SITE}, "when": "inventory_hostname == 'm1'"}]}, "its condition is false for w1"),
         ({"vars": {"swarm_servces": []}}, "Did you mean swarm_services?"),
     ],
 )
