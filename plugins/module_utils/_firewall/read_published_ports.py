@@ -26,8 +26,7 @@ from .._base.kernel.ports import programs
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
-from .docker_copy.listing import of_iptables
-from .docker_copy.read_copy import read_closed, read_lacking, replaced_tables
+from .docker_copy.read_copy import read_closed, read_lacking, replaced_tables, unlisted_tables
 from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
@@ -228,11 +227,13 @@ def _read_ipv6(host: Host) -> str:
 def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking: Sequence[str]) -> DockerRules:
     saved = host.output(Command(("iptables-save",)))
     writes = not nftables and _must_have_rules(host, bridge)
-    if writes and "is incompatible" in saved and (replaced := replaced_tables(4, of_iptables(saved).unread)):
+    unlisted = unlisted_tables(saved) if writes else []
+    if replaced := replaced_tables(4, unlisted):
         return DockerRules(parse_published(saved), replaced=tuple(replaced))
     ruleset = from_iptables(saved)
     forwards = docker_rules.has_jumps(ruleset)
-    mesh = _read_mesh(host, bridge) if firewalld or writes else None
+    # without the table nat, the ports of the routing mesh have nothing to be compared with
+    mesh = _read_mesh(host, bridge) if (firewalld or writes) and "nat" not in unlisted else None
     found = parse_rules(saved, mesh, bridge or GWBRIDGE)
     if found.missing and forwards:
         # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
@@ -241,14 +242,14 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking
     # from Engine 29.8 on, Docker also gives up a port whose rule it cannot write
     taken = [service for service in taken if service.port or service.address or set(service.closed).isdisjoint(lacking)]
     missing = [name for name in dict.fromkeys((*found.missing, *lacking)) if not any(name in service.closed for service in taken)]
-    misdirected = read_misdirected(host, saved, bridge) if writes else Misdirected()
+    misdirected = read_misdirected(host, saved, bridge) if writes and "nat" not in unlisted else Misdirected()
     missing += port_names(misdirected.lost)
     # Rules that a tool saved before the host joined have the jumps, but none for docker_gwbridge.
     # Without a routing mesh, the bridge can be a leftover that Docker does not know.
     lacks_gwbridge = mesh is not None and not docker_rules.forwards_gwbridge(ruleset, bridge)
-    if writes and (lacks_gwbridge or not forwards):
+    if writes and (lacks_gwbridge or not forwards) and {"filter", "nat"}.isdisjoint(unlisted):
         missing.append(FORWARDING)
-    if writes and not docker_rules.marks_unknown_network(ruleset) and _has_lost_encryption(host, saved):
+    if writes and "mangle" not in unlisted and not docker_rules.marks_unknown_network(ruleset) and _has_lost_encryption(host, saved):
         missing.append(ENCRYPTION)
     others = found.others if firewalld else ()
     corrections = _corrections(saved, 4)
@@ -259,7 +260,7 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking
         corrections=corrections,
         user_rules=user_rules(saved),
         forwards=forwards,
-        warnings=tuple(map(str, taken)),
+        warnings=tuple(map(str, (*taken, *map(guard.unlisted_problem, unlisted)))),
         stale=misdirected.stale,
     )
 

@@ -219,6 +219,23 @@ def test_no_restart_is_planned_for_a_table_that_a_tool_has_replaced(node: Any, m
     assert (found.missing, found.replaced) == ((), ("filter",))
 
 
+@pytest.mark.parametrize("table", ["filter", "nat", "mangle"])
+@pytest.mark.parametrize("lost", ["", "MARK"])
+def test_rules_in_a_table_that_iptables_cannot_list_are_not_missing(
+    node: Any, monkeypatch: pytest.MonkeyPatch, table: str, lost: str
+) -> None:
+    node.nat[4] = unlisted(without(OF_ENGINE_29, lost) if lost else OF_ENGINE_29, table)
+    monkeypatch.setattr(read_published_ports.nf_tables, "read_rules", lambda _table: ["FORWARD", "DOCKER"])
+    found = read_docker_rules(node, False)
+    assert (found.missing, found.replaced) == (("encryption",) if lost and table != "mangle" else (), ())
+    assert [warning.partition(":")[0] for warning in found.warnings] == [f"table ip {table}"]
+
+
+def unlisted(saved: str, table: str) -> str:
+    """Return what iptables-save prints if a table has a native rule of nftables."""
+    return re.sub(rf"(?ms)^\*{table}$.*?^COMMIT$", f"# Table `{table}' is incompatible, use 'nft' tool.", saved)
+
+
 RENAMED = re.sub("DOCKER(?!-USER)", "MOBY", OF_ENGINE_29)
 
 

@@ -14,8 +14,10 @@ from typing import Any, NamedTuple
 from ..._base.core.commands import Command
 from ..._base.core.errors import CommandFailed
 from ..._base.system.host import Host
+from ..._firewall.docker_copy.read_copy import replaced_tables, unlisted_tables
 from ..._firewall.encryption.docker_encryption import MARKING
 from ..._firewall.encryption.encryption_order import Table, Tunnel, better_position, sent_packets, worst_marking
+from ..._firewall.rules.guard import unlisted_problem
 from ..._firewall.ruleset.docker_rules import has_jumps, marks_in_nftables, marks_unknown_network, port_chains
 from ..._firewall.ruleset.iptables import from_iptables
 from ..._firewall.ruleset.model import DENIED, NFT, Chain, Place, Rule, Ruleset
@@ -96,6 +98,8 @@ class HostRules(NamedTuple):
     saved: Mapping[str, str]
     unread: Mapping[str, str]
     installed: Installed = Installed()
+    replaced: Sequence[str] = ()
+    """The tables of Docker that a tool has replaced with one of nftables."""
 
 
 def read_firewall(host: Host, swarm: Swarm, has_iptables: bool, chains: Sequence[Mapping[str, Any]] = ()) -> Shown:
@@ -120,7 +124,12 @@ def read_host_rules(host: Host, has_iptables: bool, chains: Sequence[Mapping[str
         unread[IPTABLES] = "the program iptables-save is missing"
     of_iptables = [from_iptables(text, sets, program) for program, text in saved.items()]
     ruleset = sum(of_iptables, Ruleset()) + read_nftables(host, chains, unread)
-    return HostRules(ruleset, saved, unread)
+    unlisted = unlisted_tables(saved.get("iptables", ""))
+    replaced = replaced_tables(4, unlisted)
+    if unlisted and not replaced:
+        # the other tables still show what they deny
+        saved, unread[IPTABLES] = {}, " ".join(str(unlisted_problem(table)) for table in unlisted).removesuffix(".")
+    return HostRules(ruleset, saved, unread, replaced=replaced)
 
 
 def read_ipv6_rules(host: Host, rules: HostRules, unread: dict[str, str]) -> Ruleset:
@@ -152,6 +161,7 @@ def judge_firewall(rules: HostRules, swarm: Swarm) -> Shown:
         "has_jumps": has_jumps(ruleset),
         "egress": _egress(ruleset, swarm),
         "encryption": {str(vni): _encryption(ruleset, mangle, swarm, vni) for vni in sorted(swarm.encrypted)},
+        **({"replaced": list(rules.replaced)} if rules.replaced else {}),
     }
 
 

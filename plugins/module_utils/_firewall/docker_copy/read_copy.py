@@ -80,6 +80,11 @@ def read_listing(host: Host, family: int, copy: Copy, saved: str, unread: Collec
     return of_nftables("") if copy.program == NFT else of_iptables(saved, unread)
 
 
+def unlisted_tables(saved: str) -> list[str]:
+    """Return the tables with rules that Docker needs, and that the output of iptables-save lacks because it cannot list them."""
+    return sorted(set(of_iptables(saved).unread) - {"raw"}) if "is incompatible" in saved else []
+
+
 def replaced_tables(family: int, unread: Collection[str]) -> list[str]:
     """Return the tables of Docker that a tool has replaced with one of nftables, which iptables cannot list."""
     tables = [name for name in ("filter", "nat") if name in unread]

@@ -104,6 +104,14 @@ def replaced_problem(table: str, family: int) -> Problem:
     return Problem(name, reason, f"give your table another name in /etc/nftables.conf, run `nft delete {name}`, and load the file again")
 
 
+def unlisted_problem(table: str) -> Problem:
+    """Return why it is not known whether Docker has its rules."""
+    reason = "it has a rule of nftables that iptables cannot read, so nothing can check or restore the rules of Docker in it"
+    return Problem(
+        f"table ip {table}", reason, f"find this rule with `nft list table ip {table}`, and move it to a table with another name"
+    )
+
+
 def unit_text(python: str) -> str:
     """Return the unit. It has no mount namespace of its own, because it must see the network namespaces that Docker mounts."""
     return f"""[Unit]

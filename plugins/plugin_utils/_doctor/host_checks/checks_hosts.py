@@ -9,10 +9,12 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ....module_utils._base.core.engine_changes import BINDS_MESH_PORTS
+from ....module_utils._base.core.errors import sentence
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ....module_utils._diagnosis.flows import model as flows
 from ....module_utils._diagnosis.flows.model import Fix, Passage
+from ....module_utils._firewall.rules.guard import replaced_problem
 from ..findings.cases import BALANCER, CONNECT, ESP, GOSSIP, NAMES, NODE, PATH, PORT, RULES, SIZE, TASKS, TUNNEL, UNDERLAY, Case
 from ..findings.model import Command, Finding, Repair, observed, run_on, run_playbook
 from ..findings.repairs import RESTART, RESTART_FIX, encryption_rules, parameter, repair, text
@@ -363,7 +365,11 @@ def _missing_rules(cluster: Cluster, host: HostState, missing: Sequence[str], en
     if encryption and any(found.get("number", 0) is None for found in states.values()):
         fix = f"Exclude UDP port {data_path_port} from the rules that mark packets in the table mangle"
         finding = replace(finding, fix=fix, repair=None)
-    if not encryption and (host.evidence.get("settings") or {}).get("without_iptables"):
+    if host.firewall.get("replaced"):
+        problem = replaced_problem(host.firewall["replaced"][0], 4)
+        fix = sentence(problem.fix).removesuffix(".")
+        finding = replace(finding, id="F67", cause=f"{problem.item}: {problem.reason}", fix=fix, repair=None)
+    elif not encryption and (host.evidence.get("settings") or {}).get("without_iptables"):
         cause = '/etc/docker/daemon.json has `"iptables": false`, so a restart of Docker does not create them'
         fix = "Remove the setting, for which Docker restarts. If engine_daemon has it, set `iptables: null` there"
         commands = without_setting(cluster, [host.name], "iptables")

@@ -700,6 +700,13 @@ def test_docker_is_not_restarted_for_rules_that_it_is_told_not_to_create(hosts: 
     assert "iptables: null" in finding.fix
 
 
+def test_docker_is_not_restarted_for_rules_that_cannot_return_to_their_table(hosts: Hosts) -> None:
+    flush_rules(hosts)
+    hosts["node2"]["firewall"]["replaced"] = ["filter"]
+    (finding,) = diagnose(hosts)
+    assert (finding.id, finding.repair, "nft delete table ip filter" in finding.fix) == ("F67", None, True)
+
+
 def test_the_only_manager_without_peers_needs_a_restart_of_the_workers(hosts: Hosts) -> None:
     own = hosts["node1"]["membership"]["node_addr"]
     for name, host in hosts.items():

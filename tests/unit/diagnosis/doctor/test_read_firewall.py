@@ -9,10 +9,13 @@ from typing import Any, cast
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands import Command
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import nf_tables
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import parse_rules
 from fakes.evidence import RECORDED
+
+from ...firewall.test_read_published_ports import unlisted
 
 SWARM = Swarm("10.0.0.11", "eth0", ["10.0.0.12"], 4789, manager=True, published=(8080,), gossip=("10.0.0.11", "eth0"))
 DOCKER = "-A PREROUTING -j DOCKER-INGRESS\n-A DOCKER-INGRESS -p tcp -m tcp --dport 8080 -j DNAT --to-destination 172.18.0.2:8080\n"
@@ -74,6 +77,23 @@ def docker(version: str) -> Rules:
 
 
 VERSIONS = sorted(path.name for path in RECORDED.glob("engine-*"))
+
+
+@pytest.mark.parametrize("table", ["filter", "nat", "mangle"])
+def test_rules_in_a_table_that_iptables_cannot_list_are_not_judged(monkeypatch: pytest.MonkeyPatch, table: str) -> None:
+    rules = docker(VERSIONS[-1])
+    rules.saved = unlisted(rules.saved, table)
+    monkeypatch.setattr(nf_tables, "read_rules", lambda _table: ["FORWARD", "DOCKER"])
+    found = read(rules)
+    assert "published" not in found and found["unread"]["rules of iptables"].startswith(f"table ip {table}: ")
+
+
+def test_a_table_that_a_tool_has_replaced_lacks_the_rules(monkeypatch: pytest.MonkeyPatch) -> None:
+    rules = docker(VERSIONS[-1])
+    rules.saved = unlisted(rules.saved, "filter")
+    monkeypatch.setattr(nf_tables, "read_rules", lambda _table: ["FORWARD"])
+    found = read(rules)
+    assert (found["has_jumps"], found["replaced"]) == (False, ["filter"])
 
 
 def test_the_security_table_and_translated_outgoing_packets_close_ports() -> None:
