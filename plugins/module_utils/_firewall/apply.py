@@ -31,9 +31,11 @@ from .docker_copy.read_copy import can_restore
 from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, named_ports, without
+from .published_ports import DockerRules, open_to_all
 from .read_backend import Active, choose, previous_backends, read_active
 from .read_blocked import read_blocked
-from .read_published_ports import GUARD_SECONDS, DockerRules, follows_firewalld, loss_message, open_to_all, read_docker_rules, read_losses
+from .read_losses import GUARD_SECONDS, follows_firewalld, loss_message, read_losses
+from .read_published_ports import read_docker_rules
 from .read_stale_targets import removal_step
 from .rules import guard
 from .rules.model import ANY_SOURCE, ESP, OPTIONS, Desired, Entry, Layer, Published, parse_firewall, parse_published

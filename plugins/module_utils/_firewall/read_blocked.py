@@ -24,7 +24,7 @@ from .backends.apply_iptables import read_rules
 from .backends.read_nftables_listing import JSON, list_ruleset
 from .blocked import Blocked, ClosedPort, HostRules, closed_port, denied_output, listed_clients
 from .outgoing import Outgoing, Output, filters_output
-from .read_published_ports import DockerRules
+from .published_ports import DockerRules
 from .removal.read import read_own_addresses, read_ways
 from .rules.guard import ENCRYPTION_TABLE
 from .rules.model import Desired, Published

@@ -2,27 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Docker's own rules on this host: the published ports, their clients, and rules that a reload or flush has removed."""
+"""Reads Docker's own rules on this host, and finds those that a reload or flush has removed."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
-from typing import Callable, NamedTuple
+from dataclasses import replace
 
-from .._base.core.bridge_subnets import GWBRIDGE, UNBIND
+from .._base.core.bridge_subnets import GWBRIDGE
 from .._base.core.commands import Command
-from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX, PORT_HOLDERS
-from .._base.core.engine_changes import BINDS_MESH_PORTS, FOLLOWS_FIREWALLD, EngineVersion
+from .._base.core.docker_names import DOCKER_TABLE, INGRESS_SANDBOX
 from .._base.core.errors import SwarmError
 from .._base.core.waiting import look_until
-from .._base.engine.balancers import find_balancer, find_gwbridge, read_mesh_address
-from .._base.engine.plain import local_engine
+from .._base.engine.balancers import find_balancer, find_gwbridge
 from .._base.kernel import netlink, nf_tables
 from .._base.kernel.namespaces import namespace_path
-from .._base.kernel.ports import programs
 from .._base.system.docker_process import IN_VAIN, OF_FIREWALL, docker_pid, read_unrepaired, writes_rules
 from .._base.system.host import Host
 from .._cluster.membership.ports import IPSEC_MARK
@@ -31,146 +26,28 @@ from .encryption.docker_encryption import MARKING, RuleKey, encryption_rules
 from .encryption.encryption_order import Correction, plan_corrections
 from .guard_service.read_networks import read_encrypted_vnis
 from .guard_service.read_overlays import read_ends, read_lost_tunnels, read_overlays, read_tunnels
+from .published_ports import (
+    ENCRYPTION,
+    FORWARDING,
+    IPSEC,
+    DockerRules,
+    Ports,
+    parse_published,
+    parse_rules,
+    port_names,
+    published_by,
+    user_rules,
+)
 from .read_stale_targets import Misdirected, read_misdirected
+from .read_taken_ports import mesh_services, read_taken
 from .rules import guard
-from .rules.model import Desired
 from .ruleset import docker_rules
-from .ruleset.docker_rules import USER_CHAIN, port_chains
 from .ruleset.iptables import from_iptables
-from .ruleset.model import Chain, Ruleset
 from .ruleset.nftables import from_nft
 from .ruleset.nftables_parse import read_ruleset
 
-ENCRYPTION, ISOLATION, FORWARDING = "encryption", "isolation", "forwarding"
-IPSEC = "IPsec"
 CHANGE_SECONDS = 3.0
 """Docker completes the change of a tunnel or of a port within this time."""
-Ports = frozenset[tuple[int, str]]
-
-_LOOPBACK = re.compile(r"127\.|::1(/128)?$")
-RELOAD_SECONDS = 20.0
-"""firewalld reports a reload to Docker, which then restores its rules one by one."""
-SETTLE_SECONDS = 3.0
-"""Docker completes a change of its own rules within this time."""
-GUARD_SECONDS = 15.0
-"""The guard restores them within this time, also on an overloaded host."""
-
-
-class Taken(NamedTuple):
-    """The `closed` ports of one service, such as "53/udp", and the `port` among them that a `program` still uses.
-
-    With an `address`, they are closed because docker_gwbridge binds them only there.
-    """
-
-    closed: tuple[str, ...]
-    port: str = ""
-    program: str = ""
-    address: str = ""
-
-    def __str__(self) -> str:
-        if self.address:
-            return (
-                f"The routing mesh serves {', '.join(self.closed)} on this node only at {self.address}, because of an option of "
-                f"{GWBRIDGE}. For all addresses, {UNBIND}."
-            )
-        if not self.port:
-            return (
-                f"The routing mesh does not serve {', '.join(self.closed)} on this node, because Docker could not bind a port. "
-                "No program uses it now, so replace a task of the service with the playbook restart."
-            )
-        return (
-            f"The routing mesh does not serve {', '.join(self.closed)} on this node, because {self.program} uses {self.port}. "
-            "Publish another port, or free this one and replace a task of the service with the playbook restart."
-        )
-
-
-def read_taken(services: Iterable[Collection[str]], missing: Collection[str]) -> list[Taken]:
-    """Return the services that Docker could not publish. `services` has the ports of each one, and `missing` those without a rule.
-
-    Ports of the routing mesh that have no rule on the host because Docker could not bind one. It tries again with the next task.
-    """
-    affected = [ports for ports in services if any(port in missing for port in ports)]
-    if not affected or _read_version() < BINDS_MESH_PORTS:
-        return []
-    if address := _read_mesh_address():
-        return [Taken(tuple(ports), address=address) for ports in affected]
-    reachable = programs()
-    users = {**reachable, **programs(on_loopback=True)}
-    found = []
-    for ports in affected:
-        # Docker binds all ports of a service, or none
-        is_bound = all(reachable.get(port) in PORT_HOLDERS for port in ports)
-        port = next((port for port in ports if port in users), "")
-        if not port:
-            # after a flush, Docker would still listen
-            found.append(Taken(tuple(ports)))
-        elif not is_bound:
-            program = "a container" if users[port] in PORT_HOLDERS else users[port]
-            found.append(Taken(tuple(ports), port, program or "a program"))
-    return found
-
-
-def _read_mesh_address() -> str:
-    """Return the loopback address of docker_gwbridge. At another address, the ports have their rules."""
-    with suppress(SwarmError), local_engine() as engine:
-        address = read_mesh_address(engine)
-        return address if _LOOPBACK.match(address) else ""
-    return ""
-
-
-def follows_firewalld(host: Host) -> bool:
-    """Return whether the running Docker will notice the start of firewalld. It connects to D-Bus only at its own start."""
-    process = docker_pid(host) if host.has("busctl") else ""
-    if not process or _read_version() < FOLLOWS_FIREWALLD:
-        return False
-    clients = host.run(Command(("busctl", "list", "--unique", "--no-legend"))).output
-    return any(line.split()[1:2] == [process] for line in clients.splitlines())
-
-
-def _read_version() -> tuple[int, ...]:
-    try:
-        with local_engine() as engine:
-            return EngineVersion.parse(engine.get("/version")["Version"])
-    except SwarmError:
-        return ()
-
-
-@dataclass(frozen=True)
-class DockerRules:
-    """The existing and the missing rules of Docker.
-
-    `published` are the published ports in IPv4, `published_in_ipv6` those in IPv6; the mesh has only rules for IPv4. `others` are
-    ENCRYPTION and ISOLATION, read only with firewalld. `missing` can have those two, FORWARDING, IPSEC and ports.
-    `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
-    the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules for which a restart is not
-    the fix, and which are not `missing`. `stale` rules hide those of Docker.
-    The guard cannot restore the missing ones that are `lacking`, and keeps other ports `closed`.
-    A restart of Docker brings no rule into the tables that a tool has `replaced` with its own.
-    """
-
-    published: Ports = frozenset()
-    published_in_ipv6: Ports = frozenset()
-    others: tuple[str, ...] = ()
-    missing: tuple[str, ...] = ()
-    corrections: tuple[Correction, ...] = ()
-    user_rules: str = ""
-    forwards: bool = False
-    runs: bool = False
-    warnings: tuple[str, ...] = ()
-    stale: tuple[docker_rules.PortRule, ...] = ()
-    lacking: tuple[str, ...] = ()
-    closed: tuple[str, ...] = ()
-    replaced: tuple[str, ...] = ()
-
-    @property
-    def restorable(self) -> set[str]:
-        """The missing rules that a guard with a copy restores."""
-        return set(self.missing) - {IPSEC, *self.lacking}
-
-    @property
-    def names(self) -> list[str]:
-        """The existing rules."""
-        return [*port_names(self.published), *self.others]
 
 
 def read_docker_rules(host: Host, firewalld: bool, nftables: Collection[str] = ()) -> DockerRules:
@@ -208,7 +85,7 @@ def _lost_tables() -> Iterator[str]:
 
 def _read_nftables(host: Host, family: str) -> Ports:
     tables = read_ruleset(host.output(Command(("nft", "-j", "list", "table", family, DOCKER_TABLE))))
-    return _published(from_nft(tables))
+    return published_by(from_nft(tables))
 
 
 def _corrections(saved: str, family: int) -> tuple[Correction, ...]:
@@ -238,7 +115,7 @@ def _read_ipv4(host: Host, bridge: str, firewalld: bool, nftables: bool, lacking
     if found.missing and forwards:
         # Docker writes the rules of a port one after the other, and from Engine 29.10 on that in the mesh first.
         found = look_until(lambda: _read_again(host, bridge), lambda rules: not rules.missing, CHANGE_SECONDS, pause=1.0)
-    taken = read_taken(_mesh_services(mesh or ""), found.missing) if writes else []
+    taken = read_taken(mesh_services(mesh or ""), found.missing) if writes else []
     # from Engine 29.8 on, Docker also gives up a port whose rule it cannot write
     taken = [service for service in taken if service.port or service.address or set(service.closed).isdisjoint(lacking)]
     missing = [name for name in dict.fromkeys((*found.missing, *lacking)) if not any(name in service.closed for service in taken)]
@@ -304,14 +181,6 @@ def _read_mesh(host: Host, bridge: str) -> str | None:
     return done.output if done.status == 0 else ""
 
 
-def _mesh_services(mesh: str) -> list[list[str]]:
-    """Return the ports of each service in the routing mesh. They have the same mark."""
-    by_mark: dict[int, list[str]] = {}
-    for port, protocol, rule in docker_rules.mesh_ports(from_iptables(mesh)):
-        by_mark.setdefault(docker_rules.mark_of(rule), []).append(f"{port}/{protocol}")
-    return list(by_mark.values())
-
-
 def _has_lost_encryption(host: Host, saved: str) -> bool:
     """Return whether an encrypted network on this host has no rule that marks its packets for IPsec. Without the guard, it sends cleartext.
 
@@ -327,103 +196,3 @@ def _has_lost_encryption(host: Host, saved: str) -> bool:
     # A task can have brought its network to this host since the rules were read.
     again = encryption_rules(host.output(Command(("iptables-save",))), 4) if unmarked else {}
     return any(RuleKey(vni, MARKING, 4) not in again for vni in unmarked)
-
-
-def parse_rules(saved: str, mesh: str | None = None, bridge: str = GWBRIDGE) -> DockerRules:
-    """Parse Docker's rules from the output of iptables-save on the host and, if it has a routing mesh, in the namespace of the mesh.
-
-    Each node of a swarm has docker_gwbridge, so its isolation chain has rules.
-    """
-    ruleset = from_iptables(saved)
-    published = _published(ruleset)
-    isolates = docker_rules.isolates(ruleset)
-    marks = any(key.table == MARKING for key in encryption_rules(saved, 4))
-    existing = {ENCRYPTION: marks, ISOLATION: bool(isolates)}
-    no_isolation = mesh is not None and isolates is False
-    of_mesh = {(found.port, found.protocol) for found in docker_rules.mesh_ports(from_iptables(mesh or ""))}
-    missing = port_names(frozenset(port for port in of_mesh - published if not docker_rules.reaches_gwbridge(ruleset, bridge, *port)))
-    others = tuple(name for name, exists in existing.items() if exists)
-    if no_isolation:
-        missing.append(ISOLATION)
-    return DockerRules(published, others=others, missing=tuple(missing))
-
-
-def parse_published(saved: str) -> Ports:
-    """Return the port and protocol of Docker's DNAT rules.
-
-    Ports on the loopback address are not included, since no other host can reach them.
-    """
-    return _published(from_iptables(saved))
-
-
-def _published(ruleset: Ruleset) -> Ports:
-    rules = docker_rules.published_ports(ruleset)
-    return frozenset((port, protocol) for port, protocol, rule in rules if not _LOOPBACK.match(rule.value("destination")))
-
-
-def open_to_all(published: Ports, desired: Desired) -> list[str]:
-    """Return the published ports that any client can reach, sorted by number."""
-    limited: set[tuple[int, str]] = set()
-    for entry in desired.published:
-        allows_all = any(source.endswith("/0") for sources in entry.sources.values() for source in sources)
-        if not allows_all:
-            limited.update((port, entry.protocol) for port in entry.ports)
-    return port_names(published - limited)
-
-
-def port_names(ports: Ports) -> list[str]:
-    """Return ports as users write them ("8080/tcp"), sorted by number."""
-    return [f"{port}/{protocol}" for port, protocol in sorted(ports)]
-
-
-def lost_rules(before: DockerRules, after: DockerRules, reloaded: bool) -> list[str]:
-    """Return the rules that a change has removed. Without a flush, a port that is gone belongs to a container that has stopped."""
-    lost = [name for name in after.missing if name not in before.missing and name != IPSEC]
-    flushed = before.forwards and not after.forwards
-    if flushed or reloaded:
-        # Without a swarm, docker0 can be the only bridge. `missing` has the isolation of a node.
-        lost += [name for name in before.names if name not in after.names and name != ISOLATION]
-    if flushed:
-        lost.append(FORWARDING)
-    return list(dict.fromkeys(lost))
-
-
-def read_losses(before: DockerRules, read: Callable[[], DockerRules], reloaded: bool, guarded: bool) -> list[str]:
-    """Return the rules that do not return. Those of encryption are up to the guard alone. Raises CommandFailed."""
-    if not (before.forwards or before.names):
-        return []
-    restored = (ENCRYPTION,) if guarded else ()
-
-    def look() -> list[str]:
-        return [name for name in lost_rules(before, read(), reloaded) if name not in restored]
-
-    seconds = max(RELOAD_SECONDS if reloaded else SETTLE_SECONDS, GUARD_SECONDS if guarded else 0.0)
-    return look_until(look, lambda lost: not lost, seconds, pause=1.0)
-
-
-def loss_message(lost: Sequence[str]) -> str:
-    """Return the message for rules that a change has removed."""
-    return (
-        f"The firewall has the new rules, but the change removed rules of Docker: {', '.join(lost)}. "
-        "Run `systemctl restart docker` on this host, or the role meshwork.swarm.firewall with firewall_restart_docker: true."
-    )
-
-
-def user_rules(saved: str) -> str:
-    """Return DOCKER-USER with the chains that it calls, and Docker's rules that forward ports, in the format of iptables-save.
-
-    Returns "" if none of these rules denies a packet.
-    """
-    ruleset = from_iptables(saved)
-    starts = ruleset.find("filter", USER_CHAIN)
-    if not starts or not ruleset.can_deny(starts[0]):
-        return ""
-    forwarding = [*ruleset.find("nat", "PREROUTING"), *port_chains(ruleset)]
-    return _saved("nat", forwarding) + _saved("filter", ruleset.reachable(starts[0]))
-
-
-def _saved(table: str, chains: Sequence[Chain]) -> str:
-    lines = [f"*{table}"]
-    lines += [f":{chain.name} {chain.policy if chain.hook else '-'} [0:0]" for chain in chains]
-    lines += [rule.text for chain in chains for rule in chain.rules]
-    return "".join(f"{line}\n" for line in lines)

@@ -7,9 +7,9 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_published_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import read_losses
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import DockerRules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import DockerRules
 
 from .guard_service.test_guard import apply
 from .test_limits import backend, limit, node
@@ -22,7 +22,7 @@ SERVING = DockerRules(frozenset({(8081, "tcp")}), forwards=True)
 @pytest.fixture
 def work(host, options, backend, monkeypatch):
     apply(host, options, backend=backend, published=[])
-    monkeypatch.setattr(read_published_ports, "SETTLE_SECONDS", 0)
+    monkeypatch.setattr(read_losses, "SETTLE_SECONDS", 0)
     return FirewallWork({**options, "published": [limit(8082, "peers")]}, host)
 
 
@@ -48,12 +48,12 @@ def test_a_container_that_stops_meanwhile_is_no_loss(work):
 
 def test_rules_that_return_after_a_reload_are_no_loss():
     read = iter([DockerRules(), SERVING]).__next__
-    assert read_published_ports.read_losses(SERVING, read, reloaded=True, guarded=False) == []
+    assert read_losses.read_losses(SERVING, read, reloaded=True, guarded=False) == []
 
 
 @pytest.mark.parametrize(("guarded", "lost"), [(True, []), (False, ["encryption"])])
 def test_only_the_guard_restores_the_encryption(guarded, lost, monkeypatch):
-    monkeypatch.setattr(read_published_ports, "RELOAD_SECONDS", 0)
-    monkeypatch.setattr(read_published_ports, "GUARD_SECONDS", 0)
+    monkeypatch.setattr(read_losses, "RELOAD_SECONDS", 0)
+    monkeypatch.setattr(read_losses, "GUARD_SECONDS", 0)
     before = DockerRules(others=("encryption",), forwards=True)
-    assert read_published_ports.read_losses(before, lambda: DockerRules(forwards=True), True, guarded) == lost
+    assert read_losses.read_losses(before, lambda: DockerRules(forwards=True), True, guarded) == lost

@@ -14,15 +14,11 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcil
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import netlink
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.docker_process import docker_pid
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, read_published_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, read_published_ports, read_taken_ports
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import restore_command
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import (
-    open_to_all,
-    parse_published,
-    parse_rules,
-    read_docker_rules,
-)
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import open_to_all, parse_published, parse_rules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import read_docker_rules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.guard import UNIT_FILE, Guard, unit_text
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import Desired, Published
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_unrepaired
@@ -170,7 +166,7 @@ def node(host: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     host.files |= {"/run/docker.pid": "7", "/proc/7/cmdline": "dockerd\0"}
     host.mesh = without(MESH, "9000")
     monkeypatch.setattr(read_published_ports, "CHANGE_SECONDS", 0)
-    monkeypatch.setattr(read_published_ports, "_read_version", lambda: (29, 7))
+    monkeypatch.setattr(read_taken_ports, "local_version", lambda: (29, 7))
     monkeypatch.setattr(netlink, "ipsec_policies", lambda *_action: [{"mark": 0xD0C4E3, "from": "10.0.0.1", "to": "10.0.0.2"}])
     monkeypatch.setattr(read_published_ports, "read_encrypted_vnis", lambda: {4099})
     return host
@@ -318,8 +314,8 @@ def test_only_a_lasting_lack_of_ipsec_counts(host: Any, monkeypatch: pytest.Monk
 )
 def test_a_taken_port_names_its_program_and_needs_no_restart(node, monkeypatch, version, reachable, loopback, user):
     node.mesh, node.nat[4] = MESH, without(OF_ENGINE_29, "port 8080")
-    monkeypatch.setattr(read_published_ports, "_read_version", lambda: version)
-    monkeypatch.setattr(read_published_ports, "programs", lambda on_loopback=False: loopback if on_loopback else reachable)
+    monkeypatch.setattr(read_taken_ports, "local_version", lambda: version)
+    monkeypatch.setattr(read_taken_ports, "programs", lambda on_loopback=False: loopback if on_loopback else reachable)
     found = read_docker_rules(node, False)
     assert found.missing == (() if user else ("8080/tcp", "9000/udp"))
     assert (f"8080/tcp, 9000/udp on this node, because {user} uses 9000/udp" in str(found.warnings)) == bool(user)
@@ -329,8 +325,8 @@ def test_a_bridge_on_loopback_is_named_as_the_cause(node, monkeypatch):
     node.nat[4] = without(OF_ENGINE_29, "port 8080")
     networks = [{"Name": "docker_gwbridge", "Options": {"com.docker.network.bridge.host_binding_ipv4": "127.0.0.1"}}]
     engine = SimpleNamespace(get=lambda *_request: networks)
-    monkeypatch.setattr(read_published_ports, "_read_version", lambda: (29, 10))
-    monkeypatch.setattr(read_published_ports, "local_engine", lambda: nullcontext(engine))
+    monkeypatch.setattr(read_taken_ports, "local_version", lambda: (29, 10))
+    monkeypatch.setattr(read_taken_ports, "local_engine", lambda: nullcontext(engine))
     found = read_docker_rules(node, False)
     assert found.missing == ()
     assert "only at 127.0.0.1" in found.warnings[0] and "host_binding_ipv4" in found.warnings[0]
@@ -338,8 +334,8 @@ def test_a_bridge_on_loopback_is_named_as_the_cause(node, monkeypatch):
 
 def test_a_freed_port_needs_a_new_task_and_no_restart(node, monkeypatch):
     node.nat[4] = without(OF_ENGINE_29, "port 8080")
-    monkeypatch.setattr(read_published_ports, "_read_version", lambda: (29, 10))
-    monkeypatch.setattr(read_published_ports, "programs", lambda on_loopback=False: {"22/tcp": "sshd"})
+    monkeypatch.setattr(read_taken_ports, "local_version", lambda: (29, 10))
+    monkeypatch.setattr(read_taken_ports, "programs", lambda on_loopback=False: {"22/tcp": "sshd"})
     found = read_docker_rules(node, False)
     assert found.missing == ()
     assert "No program uses it now, so replace a task" in found.warnings[0]

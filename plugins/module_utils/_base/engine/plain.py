@@ -16,7 +16,8 @@ from types import SimpleNamespace
 from typing import Any, Callable
 from urllib.parse import quote, urlencode
 
-from ..core.errors import EngineUnreachable, MissingLibrary
+from ..core.engine_changes import EngineVersion
+from ..core.errors import EngineUnreachable, MissingLibrary, SwarmError
 from ..core.lock_holder import LockCall
 from ..core.plan import Call
 from .client import MINIMUM_API, OPEN_ENGINE, SERVICES_API, SOCKET, TESTED_API, Engine, _message, _refused, _unreachable, _version, connect
@@ -89,6 +90,15 @@ def _changes(call: Call) -> bool:
 def local_engine(timeout: float = LOCAL_SECONDS) -> closing[PlainEngine]:
     """Return the Engine that belongs to the kernel of this host, for a `with` block. This starts a Docker that is stopped."""
     return closing(PlainEngine(SOCKET, lambda: unix_socket(SOCKET, timeout)))
+
+
+def local_version() -> tuple[int, ...]:
+    """Return the version of that Engine, () if it does not answer."""
+    try:
+        with local_engine() as engine:
+            return EngineVersion.parse(engine.get("/version")["Version"])
+    except SwarmError:
+        return ()
 
 
 def reading_engine(params: Mapping[str, Any], changing: Callable[[], Engine] = _no_changes) -> Engine:

@@ -14,7 +14,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import read_firewall
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import parse_rules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import parse_rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._packet_trace.trace import trace
 from fakes.evidence import RECORDED, Hosts, recorded
 

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import nf_tables
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_firewall import Swarm, read_firewall
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import parse_rules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import parse_rules
 from fakes.evidence import RECORDED
 
 from ...firewall.test_read_published_ports import unlisted

@@ -4,7 +4,7 @@
 """The user's own rules in DOCKER-USER, for the role firewall and for doctor."""
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import user_rules
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import user_rules
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.tasks import after_firewall
 from fakes.site import report, run_of
 

@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import reconcile
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, apply_rollback, read_published_ports
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply, apply_rollback, read_losses
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import FirewallWork
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_iptables_boot
 
@@ -85,8 +85,8 @@ def test_firewalld_does_not_start_without_the_option(host: Any, switching: dict[
 )
 def test_only_a_docker_that_misses_the_start_of_firewalld_restarts(host, switching, monkeypatch, version, client, restarts) -> None:
     bus = SimpleNamespace(has=bool, read=lambda _path: "812", run=lambda _command: Finished(0, f":1.7 {client} dockerd root", ""))
-    monkeypatch.setattr(read_published_ports, "_read_version", lambda: version)
-    monkeypatch.setattr(apply, "follows_firewalld", lambda _host: read_published_ports.follows_firewalld(bus))
+    monkeypatch.setattr(read_losses, "local_version", lambda: version)
+    monkeypatch.setattr(apply, "follows_firewalld", lambda _host: read_losses.follows_firewalld(bus))
     outcome = Outcome()
     with pytest.raises(SwarmError, match="firewalld is not running") if restarts else nullcontext():
         reconcile(FirewallWork({**switching, "start_firewalld": False, "_can_restart": True}, host), False, outcome)

@@ -5,7 +5,7 @@
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.read_published_ports import open_to_all
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.published_ports import open_to_all
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import OPTIONS, Desired, parse_firewall, parse_published
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.ssh_guard import Connection, ssh_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.answers import limited_ports
