@@ -61,13 +61,14 @@ NO_SYSTEMD_WARNING = (
 class Guard:
     """The guard on a host. `outdated` has the new text of each file that differs.
 
-    `unprotected` are the encrypted networks in use that lack its table.
+    `unprotected` are the encrypted networks in use that lack its table. With `closes_ports`, it has rules that outlast a pause.
     """
 
     installed: bool = False
     enabled: bool = False
     running: bool = False
     can_mark: bool = True
+    closes_ports: bool = False
     outdated: Mapping[str, str] = field(default_factory=dict)
     old_copies: Sequence[Action] = ()
     unprotected: Sequence[str] = ()
@@ -103,6 +104,14 @@ def replaced_problem(table: str, family: int) -> Problem:
     return Problem(name, reason, f"give your table another name in /etc/nftables.conf, run `nft delete {name}`, and load the file again")
 
 
+def unlisted_problem(table: str) -> Problem:
+    """Return why it is not known whether Docker has its rules."""
+    reason = "it has a rule of nftables that iptables cannot read, so nothing can check or restore the rules of Docker in it"
+    return Problem(
+        f"table ip {table}", reason, f"find this rule with `nft list table ip {table}`, and move it to a table with another name"
+    )
+
+
 def unit_text(python: str) -> str:
     """Return the unit. It has no mount namespace of its own, because it must see the network namespaces that Docker mounts."""
     return f"""[Unit]
@@ -134,7 +143,9 @@ def guard_steps(requested: bool, found: Guard, later: Sequence[Step]) -> tuple[S
     if not requested:
         if not found.installed:
             return ()
-        actions = [
+        # only a guard that runs removes its rules
+        actions = [Command(("systemctl", "start", UNIT))] if found.closes_ports and not found.running else []
+        actions += [
             Command(("systemctl", "disable", "--now", UNIT)),
             Command(("rm", "-rf", PACKAGE)),
             RemoveFolder(FOLDER),
