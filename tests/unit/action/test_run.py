@@ -66,6 +66,8 @@ def test_every_module_that_changes_something_knows_its_run() -> None:
     routed = {name for name, route in routing.items() if route == {"action_plugin": "meshwork.swarm.run"}}
     # host_plan and _answers only read, but need an action plugin for their options
     own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers", "_deploy", "_host_plan"}
+    # its action plugin gives the run to each of its modules
+    own.remove("_batch")
     # status only reads; its action plugin chooses between the user and root
     own.remove("_status")
     # the command of a user takes no lock
