@@ -14,6 +14,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CONTENTS
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import keep_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
@@ -26,6 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.failed_rele
     read_release,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.answers.first_release import first_answers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import NOTHING_TO_DO, with_phase
@@ -53,7 +55,9 @@ class ActionModule(ActionBase):
         # the result of a job in the background stays in a file on the host, and does not pass this plugin
         if not self._task.async_val and not is_ours(task_vars or {}):
             first["_returns_effects"] = True
-        results = modules.run_all([*_runs_of(before), ("services", first), *_runs_of(shared.get("after", {}))])
+        after = _runs_of(shared.get("after", {})) or first_answers(self, task_vars or {})
+        results = modules.run_all([*_runs_of(before), ("services", first), *after])
+        keep_baseline(results[-1].pop("baseline", None))
         warn_once(module_warnings(results))
         # only the module services has a release, so no other failure rolls one back
         if results[-1].get("failed") and "_release" in results[-1]:

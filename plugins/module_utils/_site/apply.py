@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from functools import partial
 from typing import Any
 
@@ -16,7 +16,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from .._base.core.context import Context, split
 from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
-from .apply_modules import run_checks, run_modules
+from .apply_modules import ask_early, run_modules
 from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
 from .model import Baseline, DeployReport, DeployRequest
 
@@ -76,8 +76,4 @@ def _take_baseline(given: Document, has_steps: bool) -> Baseline | None:
     request = CheckRequest.read(given)
     if not has_steps:
         request = request.without_changes()
-    outcome = run_checks({"request": asdict(request)})
-    if outcome.get("failed"):
-        return None
-    # the checks have headers
-    return {"request": asdict(replace(request, checks=())), "check_results": outcome["check_results"]}
+    return ask_early(asdict(request))

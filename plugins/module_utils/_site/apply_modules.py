@@ -18,7 +18,7 @@ from .._base.core.table import Document, Json
 from .._base.engine.plain import reading_engine
 from .apply_inner import read_inner, run_inner
 from .apply_plans import LOCAL_ENGINE
-from .model import DeployReport, ModuleCall
+from .model import FIRST_ANSWERS, Baseline, DeployReport, ModuleCall
 
 CHECKS = "_answers"
 
@@ -32,7 +32,12 @@ def run_modules(modules: Sequence[ModuleCall], run: Document | None, unlocks: bo
     started = time.monotonic()
     outcomes: list[Json] = []
     for module in modules:
-        if module["name"] != CHECKS:
+        if module["name"] == FIRST_ANSWERS:
+            release = outcomes[-1].get("_release", {})
+            of_release = {"only_services": release.get("created", []), "verifies": release.get("unverified", [])}
+            outcome: Json = {"baseline": ask_early({**module["options"]["request"], **of_release})}
+            is_complete = True
+        elif module["name"] != CHECKS:
             options = _with_shorter_pause(module["options"], time.monotonic() - started)
             outcome = _run_changes(module["name"], options, outer)
             is_complete = "until" not in outcome.get("progress", {})
@@ -50,6 +55,13 @@ def run_checks(options: Document) -> Json:
     from .._services.waiting import send_checks
 
     return read_inner(CHECKS, send_checks.options(), options, send_checks.run_checks)
+
+
+def ask_early(request: Json) -> Baseline | None:
+    """Return the `check_results` for a later task, with their `request`; None after an error."""
+    outcome = run_checks({"request": request})
+    # the checks have headers
+    return None if outcome.get("failed") else {"request": {**request, "checks": []}, "check_results": outcome["check_results"]}
 
 
 def _run_changes(name: str, options: Document, outer: Any) -> Json:

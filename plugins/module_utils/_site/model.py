@@ -11,6 +11,9 @@ from typing import TypedDict
 
 from .._base.core.table import Json
 
+FIRST_ANSWERS = "_first_answers"
+"""In place of a module after `services`: asks the services that it has created, and returns the `baseline`."""
+
 
 class ModuleCall(TypedDict):
     """One module that runs inside of `_deploy` or `_batch`."""

@@ -38,11 +38,18 @@ def _plan(options, run):
     return {**result, "baseline": {"request": {**request, "checks": []}, "check_results": checked["check_results"]}}
 
 
+def _first_answers(options, of_services, run):
+    release = of_services.get("_release", {})
+    request = {**options["request"], "only_services": release.get("created", []), "verifies": release.get("unverified", [])}
+    checked = run("_answers", {**options, "request": request})
+    return {} if checked.get("failed") else {"baseline": {"request": {**request, "checks": []}, "check_results": checked["check_results"]}}
+
+
 def _run_modules(options, run):
     outcomes = []
     for module in options["modules"]:
         own = {**module["options"], "_inventory": options.get("_inventory"), "_by_name": options.get("_by_name")}
-        outcome = run(module["name"], own)
+        outcome = _first_answers(own, outcomes[-1], run) if module["name"] == "_first_answers" else run(module["name"], own)
         outcomes.append(outcome)
         is_unverified = module["name"] == "_answers" and not outcome.get("check_results", {}).get("verified")
         if outcome.get("failed") or is_unverified:

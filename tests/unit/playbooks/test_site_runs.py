@@ -33,11 +33,10 @@ def first_site(play: Play, refusing: str = "", **changed: dict) -> Played:
 
 
 def test_the_module_runs_of_a_first_site(play: Play) -> None:
-    """The simulated manager never becomes a live one, so the comparison of the ports after the services is missing here."""
     done = first_site(play)
     assert done.returncode == 0, done.output
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
-    assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services"]
+    assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services", "_answers"]
     processes = {host: [module for name, module in done.runs if name == host] for host in ("w1", "m1")}
     assert processes["w1"] == ["cluster_info", "_host_plan", "_batch", "_batch"]
     assert processes["m1"] == ["cluster_info", "_host_plan", "_batch", "_batch", "_batch", "_deploy"]
@@ -75,6 +74,7 @@ def test_the_first_services_of_a_swarm_are_compared(play: Play, monkeypatch: pyt
     assert done.returncode == 0, done.output
     assert runs(done, "m1")[-2:] == ["services", "_answers"]
     assert done.of("_answers")["m1"]["request"]["only_services"] == []
+    assert done.runs[-1] == ("m1", "_deploy")
 
 
 def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_object(play: Play) -> None:
@@ -99,9 +99,7 @@ def test_a_change_of_several_phases_is_one_module_run(play: Play) -> None:
     assert runs(done, "w1")[2:] == ["daemon_config", "host", "cluster_info", "firewall"]
 
 
-@pytest.mark.parametrize(
-    "left", [{"_restart_reason": "log-driver"}, {"saved_availability": "active"}, {"_install": {"venv": True}}]
-)
+@pytest.mark.parametrize("left", [{"_restart_reason": "log-driver"}, {"saved_availability": "active"}, {"_install": {"venv": True}}])
 def test_the_restart_of_one_member_comes_before_the_firewall_of_all_hosts(play: Play, left: dict) -> None:
     plans = {"*": OF_HOSTS, "w1": {"engine": {**CHANGED, "results": left}}}
     done = play("site", {"m1": Node("manager"), "w1": Node(), "w2": Node()}, plans=plans)

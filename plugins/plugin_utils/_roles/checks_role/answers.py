@@ -32,6 +32,7 @@ from ..._results.operations import MOVE_VOLUME_NEXT
 from ..exclusive import prune_follows
 
 DEFAULT_TIMEOUT = 120
+COMPARE = {"role": "checks", "tasks": "compare"}
 VARIABLES = ("swarm_checks", "swarm_compare", "swarm_compare_timeout", "swarm_require_answer")
 
 
@@ -117,7 +118,7 @@ def with_comparison(run: Run, files: Sequence[Json]) -> list[Json]:
     """Put the note and the comparison around the files of tasks that a plan includes."""
     if only_waits(files) and not sends_checks(run):
         return list(files)
-    return [{"role": "checks", "tasks": "note"}, *files, {"role": "checks", "tasks": "compare"}]
+    return [{"role": "checks", "tasks": "note"}, *files, COMPARE]
 
 
 def only_waits(files: Iterable[Document]) -> bool:

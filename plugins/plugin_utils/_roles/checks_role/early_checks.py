@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The baseline of a deploy needs no module run of its own: it goes with the plan.
+"""The baseline of a deploy needs no module run of its own: it goes with the plan. The first answers of a swarm go with its services.
 
 The task of the role checks judges the results as if it had asked for them. It asks itself if there are none.
 """
@@ -37,14 +37,14 @@ def is_settled(run: Run, baseline: CheckResults) -> bool:
 
 
 def keep_baseline(baseline: Baseline | None) -> None:
-    """Keep the result `baseline` of the plan for its task, in place of that of an earlier play."""
+    """Keep the result `baseline` of a module for its task, in place of that of an earlier play."""
     take(BASELINE)
     if baseline:
         remember(BASELINE, [json.dumps(baseline)])
 
 
 def kept_baseline(request: CheckRequest) -> CheckResults | None:
-    """Return the results that came with the plan, if they answer this request."""
+    """Return the results that came with an earlier module run, if they answer this request."""
     asked = json.loads(json.dumps(asdict(replace(request, checks=()))))
     for baseline in map(json.loads, take(BASELINE)):
         if baseline["request"] == asked:

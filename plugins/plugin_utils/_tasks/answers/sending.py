@@ -20,6 +20,7 @@ from ....module_utils._services.http_checks.model import secrets_of
 from ....module_utils._services.http_checks.send import Sender, await_answers
 from ..._model.run import Run
 from ..._roles.checks_role import answers as rules
+from ..._roles.checks_role.early_checks import kept_baseline
 from ..._roles.checks_role.failed_checks import unchecked_services
 from ..._runtime.ansible_internals import without_log
 from ..._runtime.interpreter import execute_module
@@ -49,8 +50,9 @@ class Requests:
     def ask_services(self, request: CheckRequest, is_last: bool = False) -> CheckResults:
         """Run the module. If the request `is_last` in a deploy and finds nothing worse, the same run releases the locks."""
         described = describe_run(self.variables)
-        if request.before and self._may_lose_lock:
-            request = replace(request, lock_of=described["id"])
+        request = self.with_lock(request)
+        if request.before and (early := kept_baseline(request)):
+            return early
         options = {**connection_options(self.action), "request": asdict(request)}
         # the checks have headers
         with without_log(self.action):
@@ -64,6 +66,10 @@ class Requests:
         if result.get("failed"):
             raise SwarmError(f"{self.run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return CheckResults.read(result["check_results"])
+
+    def with_lock(self, request: CheckRequest) -> CheckRequest:
+        """Return a request that compares with the lock that a rollback may take while it waits."""
+        return replace(request, lock_of=describe_run(self.variables)["id"]) if request.before and self._may_lose_lock else request
 
     @property
     def _may_lose_lock(self) -> bool:
