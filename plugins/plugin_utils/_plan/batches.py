@@ -9,7 +9,7 @@ member, or can change what the run knows about the swarm.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 from typing import Any
 
@@ -50,7 +50,7 @@ class Batch:
 
 OF_HOSTS = {
     "engine": Part("engine", "daemon_config", configure_engine, ENGINE_CONFIG, "engine_wait_timeout"),
-    "host": Part("host", "host", configure_kernel),
+    "host": Part("host", "host", replace(configure_kernel, function=lambda run: {**configure_kernel(run), "_reloads_later": True})),
     "gwbridge": Part("host", "gwbridge", configure_gwbridge, HOST_GWBRIDGE_RESULT, "host_wait_timeout"),
     "read_again": Part("host", "cluster_info", read_membership, LIVE_MANAGER_INFO),
     # the last one, since its confirmation needs a new connection

@@ -121,6 +121,7 @@ class HostContext(Context):
     role: Values | None = None  # the variables of the role engine
     installed: str | None = None  # "done" or "up_to_date"
     needs: Values | None = None  # what Docker awaits at boot
+    reloads_later: bool = False  # the end of the batch makes systemd read what only the next start of Docker needs
 
 
 @dataclass(frozen=True)
@@ -132,6 +133,7 @@ class ClusterContext(Context):
     restarted: bool = False  # the run has just restarted Docker
     storage: Values = field(default_factory=dict)  # the mounts of each node
     isolation: Values | None = None
+    awaits_mesh: bool = False  # the host has just joined a swarm with an ingress network
 
 
 @dataclass(frozen=True)

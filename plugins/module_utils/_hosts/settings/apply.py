@@ -11,12 +11,13 @@ from dataclasses import replace
 from typing import Any
 
 from ..._base.core.commands import Command, RemoveFile, WriteFile, failed
+from ..._base.core.context import HostContext
 from ..._base.core.errors import CommandFailed
 from ..._base.core.plan import Plan, Step
 from ..._base.core.work import Reconciliation
 from ..._base.system.host import Host
 from .calls import ChangeFile, DeleteInterfaces, DisableOffloads, LoadModules, SetSysctls, SwitchTimer, Unmanage
-from .files import FORWARDING_DROP_IN, FORWARDING_FILE, NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
+from .files import ENGINE_FILE, FORWARDING_DROP_IN, FORWARDING_FILE, NETWORKMANAGER, PRUNE_TIMER, ethtool_arguments
 from .forwarding import RELABEL
 from .model import OPTIONS, parse_host
 from .observed import Observed
@@ -45,6 +46,7 @@ class HostWork(Reconciliation[Observed]):
         """Parse the options of the module. Raises SwarmError if one is not valid."""
         self._host = host
         self._desired = parse_host(options)
+        self._reloads_later = HostContext.of(options).reloads_later
         self._supported: frozenset[str] = frozenset()
         # in a real run, Docker is installed first
         self._with_docker = with_docker(host) if checking else ()
@@ -68,7 +70,8 @@ class HostWork(Reconciliation[Observed]):
         if isinstance(step.call, LoadModules) and step.call.by_request:
             self._request(step.call)
             return
-        for action in actions(step.call):
+        is_deferred = self._reloads_later and step.item == ENGINE_FILE
+        for action in actions(replace(step.call, reload="") if is_deferred else step.call):
             if isinstance(action, Command):
                 self._host.output(action)
             elif isinstance(action, WriteFile):

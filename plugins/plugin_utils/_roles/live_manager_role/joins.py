@@ -32,7 +32,10 @@ def read_join_tokens(run: Run) -> Json | None:
 @module_task(only_reads=True)
 def read_after_join(run: Run) -> Json | None:
     """Return the options for the report of a worker that has just joined."""
-    return read_membership(run) if joins(run, run.host) == "worker" else None
+    if joins(run, run.host) != "worker":
+        return None
+    has_ingress = not run.live_manager or run.info_of(run.live_manager)["host"]["routing_mesh"] is not None
+    return {**read_membership(run), "_awaits_mesh": has_ingress}
 
 
 @module_task(only_reads=True)
@@ -41,7 +44,7 @@ def read_new_nodes(run: Run) -> Json | None:
     cluster = run.result(CLUSTER_RESULT)
     role = cluster["_joining"].get(run.host)
     if role == "worker":
-        # a node sets up the routing mesh a moment after its join
+        # a busy node can still be setting it up
         is_current = run.info["host"]["routing_mesh"] is not False
     else:
         only_workers_are_new = not (cluster.get("changed") or cluster["_old_nodes"] or "manager" in cluster["_joining"].values())
