@@ -1,5 +1,8 @@
 ---
 breaking_changes:
+  - >-
+    Logs in ``/var/log`` and folders such as ``conf.d`` pin no service, and do not keep it on a drained node.
+    To keep the pin of a log server, set ``pinned: true``.
   - Replicas that would split a writable folder of the host between nodes are refused, as for a volume. Mount the folder read-only, set ``pinned``,
     or name it in the label ``meshwork.swarm.shared``. ``validate`` sees no host, so it needs this label also for a mounted share.
   - A writable anonymous volume is refused in a new service, and so is each update that drops one. Give the volume a name, or name its path in the
@@ -21,7 +24,6 @@ bugfixes:
   - The return to the last release that worked needs no label if the failed release has added or moved a mount.
   - A new secret and the recreation of a network pass the rule for data with the tasks and the storage, as a deploy does.
   - A tmpfs or an anonymous volume inside of a volume counts as hiding its files. The volume of a container can get another path.
-  - Logs in ``/var/log`` and folders such as ``conf.d`` pin no service, and do not keep it on a drained node.
   - The members of a cluster with a volume each are not gathered on one node, and their refusal names ``meshwork.swarm.concurrent``.
   - A service leaves its stack without a question if other services keep all its data. No message advises ``prune`` for a single removal.
   - Only the credentials that a database reads count, so ``MYSQL_USER`` can become ``MARIADB_USER``. A new ``MARIADB_ROOT_PASSWORD_HASH`` is refused.

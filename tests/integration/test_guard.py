@@ -174,9 +174,10 @@ def longest_opening(times: list[float]) -> float:
 def rules_of_docker(machines: Machines) -> dict[str, list[str]]:
     """Return the sorted rules of each node that name a chain or a bridge of Docker, each with its table.
 
-    The chains *_ZONES of firewalld also name the bridges. They belong to firewalld, so the guard does not restore them.
+    The chains of firewalld also name the bridges, but the guard restores only what Docker has written.
     """
-    pattern = "/^-A.*(DOCKER|0xd0c4e3 -j|docker0|docker_gwbridge|br-)/ && $2 !~ /_ZONES$/"
+    chains = "DOCKER.*|PREROUTING|INPUT|FORWARD|OUTPUT|POSTROUTING"
+    pattern = f"/^-A.*(DOCKER|0xd0c4e3 -j|docker0|docker_gwbridge|br-)/ && $2 ~ /^({chains})$/"
     named = f"awk '/^[*]/ {{ table = $0 }} {pattern} {{ print p, table, $0 }}' p=$p"
     listed = machines.everywhere(f"for p in iptables ip6tables; do $p-save | {named}; done")
     return {node: sorted(text.splitlines()) for node, text in listed.items()}
