@@ -146,7 +146,7 @@ class Judge:
         number = subject.public or subject.private
         port = Binding(subject.protocol, "", number, number)
         if subject.private not in ("", number):
-            return Verdict.STALE
+            return Verdict.UNLISTED
         if (MESH, port.protocol, number, "", number) in self._published:
             return Verdict.WANTED if self._is_bound(port) else Verdict.UNKNOWN
         # before Engine 29.10, Docker listens on a new port before the routing mesh has it

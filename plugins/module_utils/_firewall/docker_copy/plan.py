@@ -30,6 +30,7 @@ class Copy(NamedTuple):
     """The rules that the guard has seen with one dockerd, between those of other programs, which mark their places.
 
     `chains` are those that this dockerd had at first. `networks` has the ID of the network of each bridge, "" if it is gone.
+    The `foreign` lines look like Docker's, but have stood in the kernel without Docker wanting them. The guard leaves them alone.
     """
 
     process: str = ""
@@ -38,6 +39,7 @@ class Copy(NamedTuple):
     rules: Mapping[str, Sequence[str]] = {}
     declarations: Mapping[str, str] = {}
     networks: Mapping[str, str] = {}
+    foreign: Sequence[Sequence[str]] = ()
 
 
 class History(NamedTuple):
@@ -86,12 +88,16 @@ def has_rules(listing: Listing) -> bool:
     return f"filter {PREFIX}" in listing.rules and not called.isdisjoint(set(OWN_CHAINS) - {INGRESS_CHAIN})
 
 
-def noted(copy: Copy, process: str, listing: Listing) -> Copy:
-    """Return the copy with the rules of a listing. It loses none, unless another dockerd runs."""
+def noted(copy: Copy, process: str, listing: Listing, is_first: bool = False) -> Copy:
+    """Return the copy with the rules of a listing. It loses none, unless another dockerd runs.
+
+    What stands in the `first` listing of a guard is foreign until the facts show that Docker wants it.
+    """
     if copy.process != process:
         if not has_rules(listing):
             return Copy()
-        copy = Copy(process, listing.program, tuple(listing.rules), networks=dict.fromkeys(copy.networks, ""))
+        standing = [(chain, line) for chain, lines in listing.rules.items() for line in lines] if is_first else []
+        copy = Copy(process, listing.program, tuple(listing.rules), networks=dict.fromkeys(copy.networks, ""), foreign=standing)
     if listing.program != copy.program:
         return copy
     rules = {**copy.rules, **{chain: _merged(chain, copy.rules.get(chain, ()), lines) for chain, lines in listing.rules.items()}}
@@ -120,9 +126,12 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     # a new network can have the name of a bridge, and other options
     replaced = {name for name, bridge in facts.bridges.items() if copy.networks.get(name, "") not in ("", bridge.network_id)}
     found: dict[tuple[Verdict, bool], dict[Line, Subject]] = {(verdict, is_there): {} for verdict in Verdict for is_there in (True, False)}
+    foreign = {(chain, line) for chain, line in copy.foreign}
     for line, subject in subjects.items():
         is_there = line in counts
         verdict = judge(subject)
+        if line in foreign and verdict in (Verdict.STALE, Verdict.UNLISTED):
+            verdict = Verdict.FOREIGN
         if line[0].partition(" ")[0] in listing.unread:
             verdict, is_there = Verdict.UNKNOWN, False
         elif subject and (_is_of_another_engine(copy, facts, line) or (subject.bridge in replaced and not is_there)):
@@ -135,6 +144,10 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     doubled = {line for line in present if counts[line] > 1 and is_after_flush}
     awaited = {*found[Verdict.UNKNOWN, False], *(line for line in history.removed if line not in counts and line not in lost)}
     kept = {*counts, *lost, *awaited}
+    # a tool that flushes can load such a rule again
+    foreign = {line for line in foreign if line in kept or is_after_flush}
+    foreign.update(found[Verdict.FOREIGN, True], found[Verdict.UNLISTED, True])
+    foreign = {line for line in foreign.difference(present, lost, unlisted, history.published) if subject_of(*line)}
     rules = {chain: [line for line in lines if (chain, line) in kept] for chain, lines in copy.rules.items()}
     new_chains = {chain for chain in rules if _is_lost(copy, listing, facts, chain, judge)}
     rules = {
@@ -143,7 +156,8 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     networks = {name: network for name, network in copy.networks.items() if name in facts.interfaces or found[Verdict.STALE, True]}
     networks.update({name: bridge.network_id for name, bridge in facts.bridges.items()})
     stale = {**found[Verdict.STALE, True], **unlisted}
-    return Difference(copy._replace(rules=rules, networks=networks), lost, stale, doubled, new_chains, present, awaited)
+    copy = copy._replace(rules=rules, networks=networks, foreign=sorted(foreign))
+    return Difference(copy, lost, stale, doubled, new_chains, present, awaited)
 
 
 def _subject(copy: Copy, chain: str, line: str) -> Subject | None:

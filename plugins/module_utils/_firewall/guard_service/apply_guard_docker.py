@@ -130,6 +130,7 @@ class _Family:
         self.compared: Listing | None = None
         self._difference: Difference | None = None
         self._checked_process = self.copy.process
+        self._is_first = not self.copy.process
         self._had_rules = bool(self._memory.others.chains)
         self._flushed_at = float("-inf")
         self._published: dict[Line, None] = {}
@@ -163,9 +164,10 @@ class _Family:
             self._memory = self._memory._replace(lacking=())
             self._removed, self._suspected, self.doubts = {}, set(), set()
         if process and (is_same or writes_rules(self._host, process, self.number)):
-            self.copy = noted(self.copy, process, self._listing)
+            self.copy = noted(self.copy, process, self._listing, self._is_first)
         elif process:
             self.copy = Copy()
+        self._is_first = False
 
     def mesh_ports(self) -> Iterator[str]:
         """Yield the ports in the chain of the routing mesh."""

@@ -360,6 +360,36 @@ def test_the_guard_neither_removes_nor_restores_a_similar_rule_of_an_administrat
     assert flush(guarded) and rules_of_docker() == before
 
 
+@pytest.mark.parametrize("address", [WEB, MESH])
+@pytest.mark.parametrize("is_first", [True, False], ids=["before the guard", "later"])
+def test_a_port_of_an_administrator_outlasts_its_container(guarded: Guarded, address: str, is_first: bool, tmp_path: Path) -> None:
+    rule = f"-A DOCKER -p tcp -m tcp --dport 81 -j DNAT --to-destination {address}:8080"
+    if is_first:
+        guarded.unpublish(82, WEB)
+    else:
+        guarded.check()
+    shell(f"iptables -t nat {rule}; iptables-save >{tmp_path}/saved")
+    assert guarded.check() == []
+    if not is_first:
+        guarded.unpublish(82, WEB)
+    for command in ("iptables -F FORWARD", FLUSH):
+        guarded.start()
+        assert "removed" not in str(flush(guarded, command))
+        assert (rule in listed("iptables-save")) == (command != FLUSH)
+    shell(f"iptables-restore <{tmp_path}/saved")
+    guarded.check()
+    assert rule in listed("iptables-save") and f"-d {WEB}/32 ! -i" not in listed("iptables-save -t raw")
+
+
+@pytest.mark.parametrize("state", ["active", "activating"], ids=["later", "while Docker starts"])
+def test_an_old_copy_with_a_port_that_the_guard_has_never_seen(guarded: Guarded, state: str) -> None:
+    guarded.state = state
+    guarded.check()
+    guarded.state = "active"
+    shell(f"iptables -t nat -A {port_rules(9101, '172.18.0.9')[1][2]}")
+    assert guarded.check() == ["removed old rules of Docker for 9101/tcp (IPv4)"]
+
+
 def test_the_rules_of_docker_return_to_their_place_between_those_that_the_tool_has_loaded(guarded: Guarded) -> None:
     first, last = "FORWARD -s 192.0.2.7/32 -j DROP", "FORWARD -j DROP"
     shell(f"iptables -I {first}; iptables -A {last}")
