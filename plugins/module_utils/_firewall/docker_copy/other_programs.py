@@ -16,7 +16,7 @@ from dataclasses import replace
 from itertools import product
 from typing import NamedTuple
 
-from ..ruleset.docker_rules import OWN_CHAINS
+from ..ruleset.docker_rules import OWN_CHAINS, USER_CHAIN
 from ..ruleset.iptables import from_iptables, parse_rule, split_table
 from ..ruleset.packet import Packet
 from ..ruleset.walk import walk
@@ -29,6 +29,9 @@ STRANGER = {4: "198.51.99.251", 6: "2001:db9:5eed::fb"}
 ANY_INTERFACE = "any-other"
 _BAN = re.compile(r"-s (?!.*ports? \d)\S+ .*-j (DROP|REJECT)")
 """A rule that denies certain clients without naming a port is no limit of a port."""
+_OWN_INTERFACE = re.compile(r"(?<!! )-i (virbr|lx[cd]br|incusbr|podman|cni|flannel|wg|tun|tap|tailscale|zt)")
+"""The interfaces of virtual machines, of other containers and of VPNs."""
+_RECEIVER = re.compile(r"ports? \d|(?<!! )-[do] ")
 
 
 class Client(NamedTuple):
@@ -64,8 +67,26 @@ def chains_of_others(table: Rules) -> dict[str, list[str]]:
     forward = table.get("FORWARD", ())
     first = next((number for number, line in enumerate(forward) if _called(line) in OWN_CHAINS), len(forward))
     inside = [line for name in OWN_CHAINS for line in table.get(name, ()) if not subject_of(f"filter {name}", line)]
-    chains = {BEFORE: [*forward[:first], *inside], AFTER: [line for line in forward[first:] if _called(line) not in OWN_CHAINS]}
-    waiting = [*chains[BEFORE], *chains[AFTER]]
+    before, after = forward[:first], [line for line in forward[first:] if _called(line) not in OWN_CHAINS]
+    # what an administrator writes into the chains of Docker is meant for its containers
+    for_docker = _reached(table, [f"-j {USER_CHAIN}", *inside])
+    chains = {
+        name: [line for line in lines if name in for_docker or not _guards_own_interface(name, line)]
+        for name, lines in {BEFORE: before, **_reached(table, [*before, *inside, *after])}.items()
+    }
+    return {**chains, BEFORE: [*chains[BEFORE], *inside], AFTER: after}
+
+
+def _guards_own_interface(chain: str, line: str) -> bool:
+    """Return whether a program denies packets from its own interface, whatever they are for. That is no limit of a port."""
+    is_own = chain.startswith("LIBVIRT_") or _OWN_INTERFACE.search(line)
+    return bool(is_own and re.search("-j (DROP|REJECT)", line) and not _RECEIVER.search(line))
+
+
+def _reached(table: Rules, lines: Iterable[str]) -> dict[str, list[str]]:
+    """Return the chains of other programs to which these rules lead."""
+    chains: dict[str, list[str]] = {}
+    waiting = list(lines)
     for line in waiting:
         name = _called(line)
         if name in table and name not in chains and name not in OWN_CHAINS and not name.startswith("MESHWORK"):

@@ -20,10 +20,11 @@ from ..docker_copy.listing import ChainChange
 from ..docker_copy.other_programs import LostLimit, Others, accepted_by, chains_of_others, closing_rules, filter_table, in_place_of_policy
 from ..docker_copy.plan import Copy
 from ..docker_copy.read_copy import kernel_table, replaced_tables
-from ..docker_copy.subjects import subject_of
+from ..docker_copy.subjects import Subject, subject_of
 from ..rules import guard
 from ..ruleset.docker_rules import PORT_CHAINS, PREFIX
 from ..ruleset.iptables import split_table
+from ..ruleset.matches import inside
 from ..ruleset.model import NFT
 
 CLOSED = replace(PUBLISHED, name="MESHWORK-CLOSED", match=PUBLISHED.match.replace("published ports", "ports that have lost their limit"))
@@ -49,8 +50,7 @@ class StandIns:
         table = filter_table(saved)
         table.update({change.chain.split()[1]: change.wanted for change in changes if change.chain.startswith("filter ")})
         before, chains = self.others, chains_of_others(table) if copy.program != NFT else {}
-        subjects = (subject_of(f"nat {name}", line) for name in PORT_CHAINS for line in copy.rules.get(f"nat {name}", ()))
-        ports = [subject for subject in subjects if subject and subject.public]
+        ports = _published_ports(copy)
         has_new_loss = has_loss and all(limit.chains != before.chains for limit in before.limits)
         limits, rules = [], {}
         for lost in (*before.limits, *[LostLimit(before.chains)] * has_new_loss):
@@ -122,3 +122,15 @@ class StandIns:
 
     def _restore(self, table: str, *lines: str) -> None:
         self._host.output(restore_command(self._family, "\n".join((f"*{table}", *lines, "COMMIT", ""))))
+
+
+def _published_ports(copy: Copy) -> list[Subject]:
+    """Return the ports with their bridges, which a limit can name. The rule of a port in the routing mesh has none."""
+    chains = [f"nat {name}" for name in (*PORT_CHAINS, "POSTROUTING")]
+    subjects = [subject for chain in chains for line in copy.rules.get(chain, ()) if (subject := subject_of(chain, line))]
+    networks = [subject for subject in subjects if subject.subnet and subject.bridge in copy.networks]
+    return [
+        port._replace(bridge=port.bridge or next((each.bridge for each in networks if inside(port.address, each.subnet)), ""))
+        for port in subjects
+        if port.public
+    ]

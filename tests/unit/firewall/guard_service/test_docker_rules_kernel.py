@@ -406,6 +406,33 @@ LIMITS = {
     "a denied subnet": "iptables -A DOCKER-USER -s 203.0.113.0/24 -p tcp -m conntrack --ctorigdstport 9100 -j DROP",
     "a chain of Docker": f"iptables -I DOCKER-INGRESS ! -s {CLIENT} -d {AGENT} -i eth0 -j DROP",
 }
+LIBVIRT = """for name in FWI FWO; do iptables -N LIBVIRT_$name; iptables -I FORWARD -j LIBVIRT_$name; done
+iptables -A LIBVIRT_FWI -d 192.168.122.0/24 -o virbr0 -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+iptables -A LIBVIRT_FWI -o virbr0 -j REJECT
+iptables -A LIBVIRT_FWO -s 192.168.122.0/24 -i virbr0 -j ACCEPT; iptables -A LIBVIRT_FWO -i virbr0 -j REJECT"""
+OF_INTERFACES = {
+    "libvirt": (LIBVIRT, ""),
+    "libvirt with a named bridge": (LIBVIRT.replace("virbr0", "guests"), ""),
+    "libvirt 4": ("iptables -I FORWARD -i virbr0 -j REJECT", ""),
+    "LXD": ("iptables -I FORWARD -i lxdbr0 -m comment --comment 'generated for LXD network lxdbr0' -j REJECT", ""),
+    "Podman": ("iptables -I FORWARD -i podman1 ! -d 10.89.0.0/24 -j DROP", ""),
+    "a VPN": ("iptables -N vpn; iptables -I FORWARD -j vpn; iptables -A vpn -i wg0 ! -s 10.8.0.0/24 -j DROP", ""),
+    "libvirt and a limit": (f"{LIBVIRT}; iptables -A DOCKER-USER -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
+    "a limit in FORWARD": (f"iptables -I FORWARD -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
+    "a limit for a VPN": ("iptables -N vpn; iptables -A DOCKER-USER -j vpn; iptables -A vpn -i wg0 -j DROP", "wg0"),
+    "a port for a VPN": ("iptables -I FORWARD -i wg0 -p tcp --dport 8080 -j DROP", "wg0"),
+    "the containers for a VPN": (f"iptables -I FORWARD -i wg0 -o {BRIDGE} -j DROP", "wg0"),
+}
+"""Rules that deny what comes from an interface, and the interface for which they limit the published ports."""
+
+
+@pytest.mark.parametrize("name", OF_INTERFACES)
+def test_what_a_program_denies_on_its_own_interface_is_no_limit(guarded: Guarded, name: str) -> None:
+    rules, interface = OF_INTERFACES[name]
+    shell(rules)
+    flush(guarded)
+    closed = {line.split()[3] for line in listed("iptables-save").splitlines() if line.startswith("-A MESHWORK-CLOSED")}
+    assert (closed, read_copy.read_closed(guarded)) == (({interface}, ["8080/tcp", "9100/tcp"]) if interface else (set(), []))
 
 
 @pytest.mark.parametrize("name", LIMITS)
