@@ -20,6 +20,6 @@ bugfixes:
   - site - ``--check`` accepts a check or a backup of a service that an earlier play would deploy.
   - services, stacks - a job that swarm-cronjob has started is no drift, and a run without a change does not stop it.
   - >-
-    edge - a name that no certificate has is no longer redirected to HTTPS, where its clients got a certificate error.
+    edge - by default, a name that no certificate has is no longer redirected to HTTPS, where its clients got a certificate error.
     The list of routes names it.
   - edge - ``edge_trusted_proxies`` can have more than 57 entries.

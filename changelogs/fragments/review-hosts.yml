@@ -5,5 +5,5 @@ bugfixes:
     and neither makes nor advises a restart of Docker for them.
 breaking_changes:
   - >-
-    edge - a route whose name no certificate has answers over plain HTTP, also with ``edge_redirect_to_https``. To keep its redirect,
-    add the name to a certificate before you run ``edge``.
+    edge - a route whose name no certificate has answers over plain HTTP by default. To keep its redirect,
+    set ``edge_redirect_to_https: true``, which redirects every name, or add the name to a certificate before you run ``edge``.

@@ -8,7 +8,6 @@ from pathlib import Path
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.swarm import Swarm
-from jinja2.nativetypes import NativeEnvironment
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 OF_1_7 = (CHECKOUT / "tests/unit/released/edge-1.7.0.cfg").read_text()
@@ -39,13 +38,9 @@ def swarm(*services, nodes=NODES, **places):
 
 
 def with_defaults(**variables):
-    """Return the variables of the role without their prefix. One default is a template."""
+    """Return the variables of the role without their prefix. One has no default."""
     defaults = yaml.safe_load((CHECKOUT / "roles/edge/defaults/main.yml").read_text())
-    variables = {name.removeprefix("edge_"): value for name, value in defaults.items()} | variables
-    if isinstance(variables["redirect_to_https"], str):
-        template = NativeEnvironment().from_string(variables["redirect_to_https"])
-        variables["redirect_to_https"] = template.render(edge_certificates=variables["certificates"])
-    return variables
+    return {"redirect_to_https": None} | {name.removeprefix("edge_"): value for name, value in defaults.items()} | variables
 
 
 def role_plan(state, occupied=(), node_id="", configured=None, **variables):

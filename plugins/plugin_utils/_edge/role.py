@@ -39,6 +39,9 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
         state = f"state {swarm['membership']['state']}, role {swarm['membership']['role'] or 'none'}"
         fix = "Run the playbook `edge`, which finds one, or set edge_manager to a live manager."
         return {"problems": [f"edge_manager: {variables['manager']} is not a live manager ({state}). {fix}"]}
+    is_default = variables["redirect_to_https"] is None
+    if is_default:
+        variables = {**variables, "redirect_to_https": bool(variables["certificates"])}
     settings = Settings(**{field.name: _TYPES[field.type](variables[field.name]) for field in fields(Settings)})
     public = {settings.http_port: "edge_http_port", settings.https_port if settings.certificates else 0: "edge_https_port"}
     public.pop(0, None)
@@ -53,7 +56,7 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     certificates = host.get("certificates") or {}
     source, files, links = _certificates(settings.certificates, certificates)
     certified = {name for pem in certificates.get("public") or () for name in dns_names(pem)}
-    unredirected = _without_certificate(settings, routes, certified)
+    unredirected = _without_certificate(settings, routes, certified) if is_default else []
     text = configuration(settings, routes, source, certificates.get("digest", ""), unredirected)
     text = completed(text, swarm.get("membership", {}).get("cluster_id", ""), addresses_by_hostname(swarm["nodes"], addresses))
     ports = []
@@ -76,7 +79,7 @@ def _without_certificate(settings: Settings, routes: Shown, certified: Collectio
 
     A proxy in front has its own certificates, and one without any name is no more wrong for one route than for another.
     """
-    if not settings.redirect_to_https or settings.trusted_proxies or not certified:
+    if settings.trusted_proxies or not certified:
         return []
     names = {rule["host"] for rule in routes["rules"] if rule["host"] and not rule["host"].startswith("*")}
     return sorted(name for name in names if name not in certified and f"*.{name.partition('.')[2]}" not in certified)

@@ -10,7 +10,6 @@ edge_firewalld_zone: ""
 edge_http_port: 80
 edge_https_port: 443
 edge_certificates: ""
-edge_redirect_to_https: "{{ edge_certificates | default('', true) | length > 0 }}"
 edge_trusted_proxies: []
 edge_addresses: {}
 edge_statistics: ""

@@ -44,7 +44,7 @@ argument_specs:
         type: str
         default: ""
       edge_redirect_to_https:
-        description: Redirect HTTP requests to HTTPS, with O(edge_certificates) to O(edge_https_port). By default on with O(edge_certificates).
+        description: Redirect every name to HTTPS, with O(edge_certificates) to O(edge_https_port). By default only certified names.
         type: bool
       edge_trusted_proxies:
         description: >-

@@ -10,7 +10,7 @@ __edge_variables:
   http_port: "{{ edge_http_port }}"
   https_port: "{{ edge_https_port }}"
   certificates: "{{ edge_certificates }}"
-  redirect_to_https: "{{ edge_redirect_to_https }}"
+  redirect_to_https: "{{ edge_redirect_to_https | default(none) }}"
   trusted_proxies: "{{ edge_trusted_proxies }}"
   statistics: "{{ edge_statistics }}"
   connect_timeout: "{{ edge_connect_timeout }}"

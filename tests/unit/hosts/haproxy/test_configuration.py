@@ -25,7 +25,7 @@ def planned(*services: dict[str, Any], host: Any = None, own: Any = None, **vari
     """The plan with the variables that the role passes."""
     known = with_defaults(**{name.removeprefix("edge_"): value for name, value in variables.items()})
     passed = {
-        name: known[text.strip("{ }").removeprefix("edge_")]
+        name: known[text.split()[1].removeprefix("edge_")]
         for name, text in yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__edge_variables"].items()
     }
     return plan_host(passed, {"nodes": [NODE], "services": services, "tasks": []}, own or {}, host or {})

@@ -43,8 +43,15 @@ def test_a_name_without_a_certificate_is_not_redirected(tmp_path):
 
 @pytest.mark.parametrize(
     ("names", "variables"),
-    [(["api.test", "Wiki.test"], {}), (["*.test"], {}), ([], {}), (["api.test"], {"trusted_proxies": ["192.0.2.1"]})],
-    ids=["both", "wildcard", "placeholder", "behind a proxy"],
+    [
+        (["api.test", "Wiki.test"], {}),
+        (["*.test"], {}),
+        ([], {}),
+        (["api.test"], {"trusted_proxies": ["192.0.2.1"]}),
+        (["api.test"], {"redirect_to_https": True}),
+        (["api.test"], {"redirect_to_https": "true"}),
+    ],
+    ids=["both", "wildcard", "placeholder", "behind a proxy", "asked for", "asked for with -e"],
 )
 def test_all_other_names_are_redirected(tmp_path, names, variables):
     text = plan(tmp_path, names, **variables)["configuration"]
