@@ -55,6 +55,8 @@ class Report(Registered, total=False):
     """validate assumes a new host, and does not know what else the real swarm has."""
     _python: str
     _lost: bool
+    _call: str
+    """The call of the role site in a play of the user that has read this."""
     _updates: list[str]
     """The states of the updates of the services."""
     _host_updates: Json

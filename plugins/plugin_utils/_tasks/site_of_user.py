@@ -10,6 +10,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.wording import list_names
 from .._model.run import Run
+from .._plan.scope import with_play_tags
 from .._runtime.ansible_internals import hosts_in_limit
 from .command_line import check_extra_variables
 from .whole_inventory import incomplete_inventory
@@ -27,10 +28,24 @@ def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str
         return [str(error)]
     if task.get_play().serial:
         return [f"{ONE_PLAN}, so it does not support `serial`. Remove `serial` from the play."]
-    return [] if run.site.groups.problems else _host_problems(task, run)
+    if tags := ", ".join(_lost_tags(task, run)):
+        return [
+            f"--tags {tags} selects an include, but not the work of the role site in it. Add `apply: {{tags: [{tags}]}}` to its options."
+        ]
+    return [] if run.site.groups.problems else _host_problems(task, run, variables["role_uuid"])
 
 
-def _host_problems(task: Any, run: Run) -> list[str]:
+def _lost_tags(task: Any, run: Run) -> list[str]:
+    """Return the tags of the command line that would select all areas if the includes around the role passed them on."""
+    of_includes: list[str] = []
+    while task := task.get_first_parent_include():
+        of_includes += task.tags
+    if {"all", "tagged"}.intersection(run.tags):
+        return []
+    return sorted(set(run.tags).difference(with_play_tags(run.tags, of_includes)))
+
+
+def _host_problems(task: Any, run: Run, call: str) -> list[str]:
     allowed = set(hosts_in_limit(task))
     members = [host for host in run.site.groups.hosts if host in allowed]
     fix = "Run it on all hosts of the swarm, as with `hosts: swarm`, and use --limit for fewer."
@@ -38,10 +53,9 @@ def _host_problems(task: Any, run: Run) -> list[str]:
         return [f"{ONE_PLAN}, and the play has hosts that are in no group of the swarm: {list_names(others)}. {fix}"]
     if missing := sorted(set(members).difference(run.targeted)):
         return [f"{ONE_PLAN}, and the play lacks {list_names(missing)}. {fix}"]
-    # a host that skips an include has no report at all
-    if skipping := [host for host in run.active if not run.info_of(host) or run.info_of(host).get("skipped")]:
-        return [f"{ONE_PLAN}, and its condition is false for {list_names(skipping)}. {fix}"]
     # only a `rescue` keeps such a host in the play
     if failed := [host for host in run.active if run.info_of(host).get("failed")]:
         return [f"{list_names(failed)}: the run has failed there, so the plan would be incomplete. Nothing was changed."]
+    if skipping := [host for host in run.active if run.info_of(host).get("_call") != call and not run.info_of(host).get("unreachable")]:
+        return [f"{ONE_PLAN}, and its condition is false for {list_names(skipping)}. {fix}"]
     return []

@@ -18,6 +18,7 @@ NOTHING = {"*": {"*": {}}}
 RELEASE = {"*": {"*": {}, "services": CHANGED}}
 KERNEL = {"*": {"*": {}, "host": CHANGED}}
 IMPORT = {"import_role": {"name": SITE}}
+INCLUDE = {"include_role": {"name": SITE}}
 LATER = {"debug": {"msg": "later on {{ inventory_hostname }}"}}
 
 
@@ -67,6 +68,23 @@ def test_the_command_line_selects_the_work(play, tags, arguments, expected):
     assert "later on w1" in done.output
 
 
+@pytest.mark.parametrize(
+    ("options", "selected", "expected"),
+    [({}, "swarm", []), ({"apply": {"tags": ["swarm"]}}, "swarm", ["host", "services"]), ({}, "services", ["services"])],
+)
+def test_a_tag_of_an_include_selects_the_work_or_is_refused(play, options, selected, expected):
+    name = own(tasks=[{"include_role": {"name": SITE, **options}, "tags": ["swarm", "services"]}], vars={"swarm_services": entries("web")})
+    done = play(name, HOSTS, "--tags", selected, plans={"*": {**RELEASE["*"], **KERNEL["*"]}})
+    assert (done.returncode, sorted({module for _host, module in done.changes})) == (0 if expected else 2, expected), done.output
+    assert ("`apply: {tags: [swarm]}`" in done.text) == (not expected)
+
+
+@pytest.mark.parametrize(("hosts", "skipping"), [(["m1"], "w1"), (["w1"], "m1"), (["m1", "w1"], "")])
+def test_the_reports_of_an_earlier_call_do_not_count(play, hosts, skipping):
+    done = play(own(tasks=[INCLUDE, {**INCLUDE, "when": f"inventory_hostname in {hosts}"}]), HOSTS, plans=NOTHING)
+    assert (done.returncode, f"its condition is false for {skipping}" in done.text) == ((2, True) if skipping else (0, False)), done.output
+
+
 def test_only_the_approved_plan_is_applied(play):
     name = own()
     assert play(name, HOSTS, "--check", plans=KERNEL, site_plan_path="plan.json").returncode == 0
@@ -114,7 +132,7 @@ def test_a_block_with_a_rescue_can_succeed(play, tmp_path):
         ({"strategy": "free"}, "Set `strategy: linear`"),
         ({"roles": [{"role": SITE, "when": "inventory_hostname == 'm1'"}]}, "its condition is false for w1"),
         ({"roles": [{"role": SITE, "when": "inventory_hostname == 'w1'"}]}, "its condition is false for m1"),
-        ({"tasks": [{"include_role": {"name": SITE}, "when": "inventory_hostname == 'm1'"}]}, "its condition is false for w1"),
+        ({"tasks": [{**INCLUDE, "when": "inventory_hostname == 'm1'"}]}, "its condition is false for w1"),
         ({"vars": {"swarm_servces": []}}, "Did you mean swarm_services?"),
     ],
 )

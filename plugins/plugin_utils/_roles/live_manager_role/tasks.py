@@ -23,6 +23,7 @@ from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import LIVE_MANAGER_VIEW, Comparison
+from ..._runtime.output import in_site_of_user
 from ..attachments_role.tasks import has_containers
 from ..cluster_role.member_addresses import ADDRESSES, join_problems
 from ..cluster_role.paths import needed_paths
@@ -58,7 +59,12 @@ CHECKED = {
 NETWORKS = ("ingress_network", "networks_list", "stacks_list", "cluster_settings")
 
 
-@module_task(only_reads=True)
+def _with_call(run: Run, report: Json) -> Json:
+    """A host that skips an include keeps the report of an earlier one. Each call of a role has another ID."""
+    return {**report, "_call": run.own.raw["role_uuid"]} if in_site_of_user(run.own.raw) else report
+
+
+@module_task(only_reads=True, after=_with_call)
 def read_membership(run: Run) -> Json:
     """Return the options of cluster_info for the role live_manager."""
     own, address = run.own, host_part(run.configured_address(run.host))
