@@ -13,6 +13,7 @@ bugfixes:
     not to the removal of its settings by a role, and not to that of a service which the failed release has added.
   - >-
     services, stacks - a run no longer waits until its timeout for a service that it does not change, and that failed or had no node before.
-    ``site`` completes and verifies its own work, and then fails with the name of this service. ``stack``, ``service``, ``restart`` and
+    It still waits if it starts a database on a network of this service. ``site`` completes and verifies its own work,
+    and then fails with the name of this service. ``stack``, ``service``, ``restart`` and
     ``rollback`` succeed if they change other services, unless the release of this one has never worked.
   - services, stacks - a service that waits for a node which the inventory drains is no longer a failure or drift.

@@ -148,6 +148,7 @@ class ShownPlan(Registered, total=False):
     _planned: list[str]
     _unplanned: list[str]
     _awaited: dict[str, list[str]]
+    _changed_services: list[str]
     _done: list[str]
     """The result of a run that passes, and then what it has not covered."""
     _notes: list[str]

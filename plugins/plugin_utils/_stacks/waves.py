@@ -16,7 +16,7 @@ from .._compose.convert import Stack
 
 def changed_services(result: Mapping[str, Any]) -> set[str]:
     """Return the services that have a step in a plan, or in the result of a module."""
-    return {step["item"].removeprefix("service ") for step in result.get("steps", ()) if step["item"].startswith("service ")}
+    return {step["item"].removeprefix("service ") for step in result.get("steps", ()) if step.get("item", "").startswith("service ")}
 
 
 def periodic_jobs_last(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list[Stack]:
@@ -65,6 +65,9 @@ def as_one_release(runs: Sequence[tuple[str, Json]], stacks: Sequence[Stack], pl
     joined = [(module, dict(options)) for module, options in runs]
     waves = [options for module, options in joined if module == "services"]
     changed = changed_services(plan)
+    if plan.get("awaited"):
+        for wave in waves:
+            wave["_changed_earlier"] = sorted(changed)
     stack_of = {service["name"]: stack.name for stack in stacks for service in stack.services}
     stack_of.update({service["name"]: service["stack"] for service in plan.get("pruned") or ()})
     for number, wave in enumerate(waves[:-1], 1):

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from .conftest import CHANGED, CHECKOUT, Node, Play
+from .conftest import CHECKOUT, Node, Play
 
 HOSTS = {"m1": Node("manager", up=False), "m2": Node("manager"), "w1": Node()}
 FILE = Path(__file__).resolve().parents[2] / "integration" / "stacks" / "minimal.yml"
@@ -69,12 +69,14 @@ def test_without_a_live_manager_nothing_is_deployed(play: Play) -> None:
 
 def test_a_service_that_does_not_run_and_does_not_change_is_waited_for_last(play: Play) -> None:
     services = [{"name": name, "image": "web:1"} for name in ("flaky", "web")]
-    waiting = {**CHANGED, "pending": ["service flaky: 0 of 1 tasks running"], "awaited": ["flaky"]}
+    steps = [{"action": "update", "item": "service web", "description": "update service web"}]
+    waiting = {"steps": steps, "pending": ["service flaky: 0 of 1 tasks running"], "awaited": ["flaky"]}
     variables = {"swarm_services": services, "swarm_stacks": [SHOP]}
     done = play("site", {"m1": Node("manager")}, "--tags", "services,stacks", plans={"*": {"services": waiting}}, **variables)
     assert done.changes == [("m1", "services"), ("m1", "stacks"), ("m1", "services")], done.output
     first, last = (call.options for call in done.calls if call.module == "services")
     assert (first["_only_changed"], [entry["name"] for entry in last["services"]], "_only_changed" in last) == (True, ["flaky"], False)
+    assert last["_changed_earlier"] == ["web"]
     # the services have changed since the plan
     assert "_plans" not in done.of("stacks")["m1"]
     assert "wait: service flaky: 0 of 1 tasks running" in done.text

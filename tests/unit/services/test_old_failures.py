@@ -15,6 +15,8 @@ WEB = {"name": "web", "image": "web:1", "check_image": False}
 HOTFIX = WEB | {"image": "web:2"}
 BAD = {"name": "bad", "image": "bad:1", "check_image": False}
 CACHE = {"name": "cache", "image": "cache:1", "check_image": False, "mounts": [{"source": "cache", "target": "/data"}]}
+DATABASE = {"name": "db", "image": "postgres:17", "check_image": False, "networks": [{"name": "back"}]}
+DATABASE["mounts"] = [{"source": "db", "target": "/var/lib/postgresql/data"}]
 DEPLOY = {"_spares_failing": True}
 DRAINED = {"_drained": ["node2"]}
 
@@ -121,6 +123,39 @@ def test_an_old_failure_that_starts_again_is_waited_for(swarm):
     (service,) = managed.services.values()
     managed.begin(service, 1, swarm.node("node2")["ID"])
     assert not swarm.run(BAD)["failed"] and swarm.seconds > 20
+
+
+@pytest.mark.parametrize(
+    ("started", "way", "recovers"),
+    [
+        (DATABASE, "this task", True),
+        (DATABASE, "an earlier phase", True),
+        (DATABASE, "an earlier run", False),
+        (DATABASE | {"networks": [{"name": "front"}]}, "this task", False),
+        (WEB | {"networks": [{"name": "back"}]}, "this task", False),
+    ],
+    ids=["its database", "an earlier phase", "an earlier run", "another network", "no database"],
+)
+def test_an_old_failure_gets_the_whole_time_if_the_run_starts_its_database(swarm, monkeypatch, started, way, recovers):
+    """The database has no health check, so its task runs long before it answers."""
+    client = BAD | {"networks": [{"name": "back"}]}
+    assert not swarm.run_module("networks", swarm.engine, {"networks": [{"name": "back"}, {"name": "front"}]})["failed"]
+    assert not swarm.run(client, *[started] * (way != "this task"))["failed"]
+    swarm.crash("bad:1")
+    (task,), answers_at = swarm.tasks("bad:1"), swarm.run_module.clock.now + 60
+    get = swarm.engine.get
+
+    def get_with_recovery(*arguments, **options):
+        if swarm.run_module.clock.now >= answers_at:
+            documents.start_task(task, None)
+        return get(*arguments, **options)
+
+    monkeypatch.setattr(swarm.engine, "get", get_with_recovery)
+    options = {"_unready": ["bad"], "_changed_earlier": ["db"]} if way == "an earlier phase" else {}
+
+    result = swarm.run(client, *[started] * (not options), **options)
+
+    assert (not result["failed"], swarm.seconds > 30) == (recovers, recovers), result.get("msg")
 
 
 @pytest.mark.parametrize("event", [Swarm.crash, Swarm.unplace])

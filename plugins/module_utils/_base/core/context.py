@@ -71,6 +71,7 @@ class ServicesContext(Context):
     only_changed: bool = False  # a later task waits for the other services
     only_waits: bool = False  # this is that task
     unready: Sequence[str] | None = None  # the services that did not run when the run was planned
+    changed_earlier: Sequence[str] = ()  # the services that other phases or waves of the run change
     spares_failing: bool = False  # a deploy of other services does not fail for them
     drained: Sequence[str] = ()  # the hosts that the inventory drains
     warned: bool = False  # the plan has shown the warnings

@@ -13,7 +13,7 @@ from ..planner.model import Services, updating
 from ..progress.service_progress import Progress, not_started, unfinished
 from ..releases.on_failure import ROLLBACKS, awaited_rollbacks, open_rollbacks
 from ..waiting.apply_canceled import continue_update, continued_warning
-from .read_awaited import why_left_out
+from .read_awaited import hopeless_failures, why_left_out
 from .work import Rollout
 
 
@@ -37,7 +37,7 @@ def pending(run: Rollout, found: Services) -> Sequence[str]:
     progress = [_continued(run, service) if service.name in run.state.updated else service for service in progress]
     # in a plan, this failure would stop all other work
     progress = progress if run.checking else list(map(run.listed.with_dead_nodes, progress))
-    run.waiting.look(run.engine, run.listed, progress, checked, run.now())
+    run.waiting.look(run.engine, run.listed, progress, checked, hopeless_failures(run), run.now())
     run.waiting.read_health_checks(run.engine, run.here)
     run.waiting.read_port_causes(run.engine, run.here)
     run.state.replacing.update({name: run.clock for name, seen in run.state.replacing.items() if seen is None})

@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ..._base.core.plan import Plan, Problem, Step
+from ..._networks.definitions.traits import networks_of
+from ..local_data.database_mounts import Files
 from ..planner.fingerprints import changed_options
 from ..planner.model import Services
 from ..progress.service_progress import Progress
@@ -61,6 +63,19 @@ def why_left_out(run: Rollout, service: Progress, found: Services) -> str:
         return ""
     cause = run.listed.with_dead_nodes(service).failure
     return f"it did not run before this deploy either ({cause or service.line})"
+
+
+def hopeless_failures(run: Rollout) -> set[str]:
+    """Return the old failures without those whose database has started in this run. Its task can run long before it answers."""
+    old = run.state.old_failures
+    if not old:
+        return old
+    specs = {name: service["Spec"] for name, service in run.listed.by_name.items()}
+    networks = {name: {network["Target"] for network in networks_of(spec)} for name, spec in specs.items()}
+    started = {*run.state.changed, *run.context.changed_earlier, *old}.intersection(specs)
+    databases = [name for name in sorted(started) if (files := Files(specs[name])).databases or files.runs_server]
+    served = {network for database in run.progress(databases) if database.done and database.running for network in networks[database.name]}
+    return {name for name in old if served.isdisjoint(networks.get(name, ()))}
 
 
 def _undone_changes(run: Rollout, steps: Sequence[Step]) -> Iterator[Problem]:

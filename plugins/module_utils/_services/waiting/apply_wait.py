@@ -53,7 +53,6 @@ class Waiting:
         self.ports = PortTests(state.ports, context.noted is not None, not context.skip_checks)
         self.checks = CheckTests(state.checks, context.checks)
         self._unread_ports: dict[str, list[SilentPort]] = {}
-        self._state = state
         self.spares = context.spares_failing
         """Whether a service that failed before the run, and that it does not change, is left out."""
         self.left_out: list[str] = []
@@ -71,10 +70,14 @@ class Waiting:
         """Record that the run rolls back an update that it found paused. The service still counts as failed."""
         self.paused[found.name] = {field: getattr(found, field) for field in ("name", "running", "requested", "updating", "failure")}
 
-    def look(self, engine: Engine, listed: ServiceList, found: Sequence[Progress], changed: Collection[str], now: float) -> None:
-        """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run."""
+    def look(
+        self, engine: Engine, listed: ServiceList, found: Sequence[Progress], changed: Collection[str], old: Collection[str], now: float
+    ) -> None:
+        """Judge the progress of the awaited services, and test the ports and checks of the `changed` ones that run.
+
+        The `old` failures get only a short time.
+        """
         judged = with_repeats([with_attempts(service, self._attempts) for service in found], self._history, self._timeouts, now)
-        old = self._state.old_failures
         judged = [with_old_failure(service, self._history, now) if service.name in old else service for service in judged]
         self._services = listed.by_name
         running = [service for service in judged if service.done and service.running and not service.updating.startswith("rollback")]

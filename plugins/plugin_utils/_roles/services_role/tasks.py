@@ -73,7 +73,8 @@ def _is_beside_changes(run: Run) -> bool:
 
 def _wait_options(run: Run, phase: str) -> Json:
     """Return the options of a task that waits for the services which the run does not change."""
-    return {"_only_waits": True, "_unready": _awaited(run, phase), "_spares_failing": bool(run.selection) and _is_beside_changes(run)}
+    earlier = {"_unready": _awaited(run, phase), "_changed_earlier": run.result(SITE_PLAN).get("_changed_services", [])}
+    return {"_only_waits": True, **earlier, "_spares_failing": bool(run.selection) and _is_beside_changes(run)}
 
 
 def _as_fault(run: Run, result: Json) -> Json:
