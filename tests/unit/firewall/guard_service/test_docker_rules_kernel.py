@@ -360,6 +360,36 @@ def test_the_guard_neither_removes_nor_restores_a_similar_rule_of_an_administrat
     assert flush(guarded) and rules_of_docker() == before
 
 
+@pytest.mark.parametrize("address", [WEB, MESH])
+@pytest.mark.parametrize("is_first", [True, False], ids=["before the guard", "later"])
+def test_a_port_of_an_administrator_outlasts_its_container(guarded: Guarded, address: str, is_first: bool, tmp_path: Path) -> None:
+    rule = f"-A DOCKER -p tcp -m tcp --dport 81 -j DNAT --to-destination {address}:8080"
+    if is_first:
+        guarded.unpublish(82, WEB)
+    else:
+        guarded.check()
+    shell(f"iptables -t nat {rule}; iptables-save >{tmp_path}/saved")
+    assert guarded.check() == []
+    if not is_first:
+        guarded.unpublish(82, WEB)
+    for command in ("iptables -F FORWARD", FLUSH):
+        guarded.start()
+        assert "removed" not in str(flush(guarded, command))
+        assert (rule in listed("iptables-save")) == (command != FLUSH)
+    shell(f"iptables-restore <{tmp_path}/saved")
+    guarded.check()
+    assert rule in listed("iptables-save") and f"-d {WEB}/32 ! -i" not in listed("iptables-save -t raw")
+
+
+@pytest.mark.parametrize("state", ["active", "activating"], ids=["later", "while Docker starts"])
+def test_an_old_copy_with_a_port_that_the_guard_has_never_seen(guarded: Guarded, state: str) -> None:
+    guarded.state = state
+    guarded.check()
+    guarded.state = "active"
+    shell(f"iptables -t nat -A {port_rules(9101, '172.18.0.9')[1][2]}")
+    assert guarded.check() == ["removed old rules of Docker for 9101/tcp (IPv4)"]
+
+
 def test_the_rules_of_docker_return_to_their_place_between_those_that_the_tool_has_loaded(guarded: Guarded) -> None:
     first, last = "FORWARD -s 192.0.2.7/32 -j DROP", "FORWARD -j DROP"
     shell(f"iptables -I {first}; iptables -A {last}")
@@ -376,6 +406,33 @@ LIMITS = {
     "a denied subnet": "iptables -A DOCKER-USER -s 203.0.113.0/24 -p tcp -m conntrack --ctorigdstport 9100 -j DROP",
     "a chain of Docker": f"iptables -I DOCKER-INGRESS ! -s {CLIENT} -d {AGENT} -i eth0 -j DROP",
 }
+LIBVIRT = """for name in FWI FWO; do iptables -N LIBVIRT_$name; iptables -I FORWARD -j LIBVIRT_$name; done
+iptables -A LIBVIRT_FWI -d 192.168.122.0/24 -o virbr0 -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+iptables -A LIBVIRT_FWI -o virbr0 -j REJECT
+iptables -A LIBVIRT_FWO -s 192.168.122.0/24 -i virbr0 -j ACCEPT; iptables -A LIBVIRT_FWO -i virbr0 -j REJECT"""
+OF_INTERFACES = {
+    "libvirt": (LIBVIRT, ""),
+    "libvirt with a named bridge": (LIBVIRT.replace("virbr0", "guests"), ""),
+    "libvirt 4": ("iptables -I FORWARD -i virbr0 -j REJECT", ""),
+    "LXD": ("iptables -I FORWARD -i lxdbr0 -m comment --comment 'generated for LXD network lxdbr0' -j REJECT", ""),
+    "Podman": ("iptables -I FORWARD -i podman1 ! -d 10.89.0.0/24 -j DROP", ""),
+    "a VPN": ("iptables -N vpn; iptables -I FORWARD -j vpn; iptables -A vpn -i wg0 ! -s 10.8.0.0/24 -j DROP", ""),
+    "libvirt and a limit": (f"{LIBVIRT}; iptables -A DOCKER-USER -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
+    "a limit in FORWARD": (f"iptables -I FORWARD -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
+    "a limit for a VPN": ("iptables -N vpn; iptables -A DOCKER-USER -j vpn; iptables -A vpn -i wg0 -j DROP", "wg0"),
+    "a port for a VPN": ("iptables -I FORWARD -i wg0 -p tcp --dport 8080 -j DROP", "wg0"),
+    "the containers for a VPN": (f"iptables -I FORWARD -i wg0 -o {BRIDGE} -j DROP", "wg0"),
+}
+"""Rules that deny what comes from an interface, and the interface for which they limit the published ports."""
+
+
+@pytest.mark.parametrize("name", OF_INTERFACES)
+def test_what_a_program_denies_on_its_own_interface_is_no_limit(guarded: Guarded, name: str) -> None:
+    rules, interface = OF_INTERFACES[name]
+    shell(rules)
+    flush(guarded)
+    closed = {line.split()[3] for line in listed("iptables-save").splitlines() if line.startswith("-A MESHWORK-CLOSED")}
+    assert (closed, read_copy.read_closed(guarded)) == (({interface}, ["8080/tcp", "9100/tcp"]) if interface else (set(), []))
 
 
 @pytest.mark.parametrize("name", LIMITS)
