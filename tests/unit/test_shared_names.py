@@ -12,6 +12,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, Variables, role_variables
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import batches
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.result import Result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS, LAST_LINES, MODULE_TASKS, declared_tasks
 from variable_tables import playbooks_variables
@@ -88,6 +89,10 @@ def test_each_variable_that_python_names_has_a_spec_or_a_role_sets_it():
     assert others and others - {*public, *set_by_yaml(), *playbooks_variables()} == set()
 
 
+def test_yaml_asks_for_exactly_the_declared_batches():
+    assert {options["what"] for options in values_of("meshwork.swarm._batch")} == batches.BATCHES.keys()
+
+
 def test_no_two_tasks_have_the_same_name():
     functions = {task.function for task in declared_tasks()}
     assert len({function.__name__ for function in functions}) == len(functions)
@@ -101,5 +106,7 @@ def test_yaml_asks_for_exactly_the_declared_tasks(key, table):
     # a task can take the name from a variable, and the plan calls its phases itself
     patterns = [re.sub(r"\{\{.*?\}\}", lambda _found: ANY, name) for name in asked]
     tables = [*values_of("vars"), *map(load, CHECKOUT.glob("roles/*/vars/*.yml"))]
-    words = set(re.findall(ANY, str([*asked, *tables])))
+    words = set(re.findall(ANY, str([*asked, *tables]))) | {
+        part.task.function.__name__ for part in (*batches.SWARM, *batches.JOIN, batches.NODES)
+    }
     assert [name for name in table if name not in words and not any(re.fullmatch(each, name) for each in patterns if each != ANY)] == []

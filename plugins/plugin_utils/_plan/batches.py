@@ -53,7 +53,7 @@ OF_HOSTS = {
     "host": Part("host", "host", replace(configure_kernel, function=lambda run: {**configure_kernel(run), "_reloads_later": True})),
     "gwbridge": Part("host", "gwbridge", configure_gwbridge, HOST_GWBRIDGE_RESULT, "host_wait_timeout"),
     "read_again": Part("host", "cluster_info", read_membership, LIVE_MANAGER_INFO),
-    # the last one, since its confirmation needs a new connection
+    # the last one, since it pauses the guard until the process ends, and its confirmation needs a new connection
     "firewall": Part("firewall", "firewall", apply_firewall_rules, FIREWALL_RESULT),
 }
 SWARM = (
@@ -65,11 +65,12 @@ JOIN = (
     Part("cluster", "membership", join_workers, timeout="cluster_wait_timeout"),
     Part("cluster", "cluster_info", read_after_join, LIVE_MANAGER_INFO),
 )
+NODES = Part("cluster", "cluster_info", read_new_nodes, LIVE_MANAGER_INFO)
 BATCHES = {
     "hosts": Batch(lambda run: [OF_HOSTS[name] for name in run.result(SITE_PHASE)["phases"] if name in OF_HOSTS]),
     "swarm": Batch(lambda _run: SWARM, has_tokens=True),
     "join": Batch(lambda _run: JOIN, has_tokens=True, forgets=(CLUSTER_TOKENS,)),
-    "nodes": Batch(lambda _run: [Part("cluster", "cluster_info", read_new_nodes, LIVE_MANAGER_INFO)]),
+    "nodes": Batch(lambda _run: [NODES]),
 }
 COMPARE = BY_NAME["choose_again"].file
 FINISH_FIREWALL = {"role": "firewall", "tasks": "finish"}
