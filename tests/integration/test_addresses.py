@@ -77,7 +77,7 @@ def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: 
     workers_leave(cluster)
     began = time.time()
     run = ansible.playbook("site.yml", *MEMBERS).succeeded()
-    joins = [result for result in run.of("membership") if result.changed]
+    joins = run.doing("join")
     assert sorted(result.host for result in joins) == cluster.workers
     # the start times are in the journals of the nodes: the last module starts before the first one ends
     line = f"journalctl --since @{began:.0f} --output json | grep join_token | head -1"

@@ -14,8 +14,8 @@ from stories.playing import Ansible, Run
 def test_an_interrupted_run_is_completed_by_the_next_one(building: list[Run], figures: list[str]) -> None:
     interrupted, completing = building
     assert interrupted.returncode != 0
-    assert interrupted.of("cluster")[0].changed and not interrupted.of("services"), "the swarm exists, but no service"
-    assert not [result for result in (*completing.of("cluster"), *completing.of("membership")) if result.changed]
+    assert interrupted.doing("init") and not interrupted.of("services"), "the swarm exists, but no service"
+    assert not completing.doing("init", "join") and completing.planned("cluster") == []
     assert completing.of("services")[0].changed
     figures.append(
         f"site.yml for a new cluster with -vvvv, interrupted and completed: {interrupted.seconds:.1f} + {completing.seconds:.1f} s"
@@ -92,7 +92,7 @@ def test_no_output_contains_a_join_token(cluster: Machines, building: list[Run])
     assert len(tokens) == 2 and len(secrets) == 3
     outputs = [text for run in building for text in (run.output, *(json.dumps(result.values) for result in run.results))]
     assert all(len(run.output) > 10_000 for run in building), "the output of -vvvv is long"
-    assert building[0].of("membership"), "hosts joined"
+    assert building[0].doing("join"), "hosts joined"
     for secret in secrets:
         assert not any(secret in text for text in outputs)
     patterns = "\n".join(secrets) + "\n"

@@ -107,8 +107,9 @@ def test_own_root_ca_is_used_and_an_external_ca_stays(
     dry = ansible.module(cluster.manager, "cluster", {**own.options(), "external_cas": settings["external_cas"]}, "-vvvv", check=True)
     assert dry.succeeded().only.changed and swarm_of(cluster) == before
     built = ansible.playbook("site.yml", "-vvvv", "--diff", "-e", f"@{written}").succeeded()
-    assert [result.host for result in built.of("cluster") if result.changed] == [cluster.manager]
-    figures.append(f"own root on {len(cluster.nodes)} nodes: {built.of('cluster')[0].seconds:.1f} s")
+    (changed,) = [result for result in built.of("_batch") if result.changed]
+    assert changed.host == cluster.manager
+    figures.append(f"own root on {len(cluster.nodes)} nodes: {changed.seconds:.1f} s")
 
     assert issuers(cluster) == dict.fromkeys(cluster.nodes, f"issuer=CN={own.name}")
     assert trusted(cluster) == dict.fromkeys(cluster.nodes, own.fingerprint)

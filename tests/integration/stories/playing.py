@@ -94,6 +94,10 @@ class Run:
         """The results of a module of this collection, on all hosts."""
         return [result for result in self.results if result.action == f"meshwork.swarm.{module}" and result.status != "skipped"]
 
+    def doing(self, *actions: str) -> list[Result]:
+        """The results that have applied a step with one of these actions, such as "join". In site, a task can have several modules."""
+        return [result for result in self.results if any(step["action"] in actions for step in result.values.get("steps") or ())]
+
     def planned(self, role: str) -> list[str]:
         """The changes of a role in the plan of site.yml."""
         return [str(change["description"]) for change in self.plan["changes"] if change["role"] == role]
