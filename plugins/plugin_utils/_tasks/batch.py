@@ -21,8 +21,8 @@ from .confirmation import confirmed, with_own_process
 from .module_runs import outcomes_of
 from .task import NOTHING_TO_DO, current_run, finish_phase, phase_options, refusal
 
-OF_TASK = ("changed", "failed", "msg", "steps", "warnings", "deprecations", "ansible_facts", "exception", "module_stderr", "module_stdout")
-"""What the task returns of its parts. A report is long, and can have the join tokens."""
+OF_TASK = ("changed", "failed", "msg", "warnings", "deprecations", "ansible_facts", "exception", "module_stderr", "module_stdout")
+"""What the task returns of its parts, and prints after a failure. A report can have the join tokens, and a step a value of the vault."""
 CRASHED = "The module has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a token."""
 
