@@ -73,7 +73,7 @@ BATCHES = {
     "nodes": Batch(lambda _run: [NODES]),
 }
 COMPARE = BY_NAME["choose_again"].file
-FINISH_FIREWALL = {"role": "firewall", "tasks": "finish"}
+FINISH_FIREWALL = {"role": "firewall", "tasks": "left"}
 
 
 def with_host_batch(run: Run, files: Sequence[Json]) -> list[Json]:
@@ -117,15 +117,15 @@ def _restarts(results: Mapping[str, Any]) -> bool:
 
 @decision()
 def list_left_work(run: Run) -> Json:
-    """Return the `files` of tasks that complete the batch of the hosts. Only the `hosts` of a file include it, if it has these."""
+    """Return the `files` of tasks that complete the batch of the hosts. All hosts include each one, or Ansible would change their order."""
     return {"files": [file for file, _same in groupby(_left_work(run, run.result(SITE_PHASE)["phases"]))]}
 
 
 def _left_work(run: Run, phases: Sequence[str]) -> Iterator[Json]:
     if "read_again" in phases:
         yield COMPARE
-    if "firewall" in phases and (hosts := [name for name in run.active if run.site[name].result(FIREWALL_RESULT).get("left")]):
-        yield {**FINISH_FIREWALL, "hosts": hosts}
+    if "firewall" in phases and any(run.site[name].result(FIREWALL_RESULT).get("left") for name in run.active):
+        yield FINISH_FIREWALL
     # the plan had none of this, but a host can have changed since
     needs_engine = "engine" in phases and find_engine_work(run)["any"]
     needs_drain = "gwbridge" in phases and list_gwbridge_members(run)["hosts"]

@@ -5,9 +5,5 @@
 - name: Apply the firewall rules
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/rules.yml"
 
-- name: Install packages, start firewalld, or restore the rules of Docker
-  ansible.builtin.include_tasks:
-    file: finish.yml
-    apply:
-      tags: [always]
-  when: firewall_result.left | length > 0
+- name: Do the work that the module has left
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/left.yml"

@@ -23,4 +23,3 @@
   loop_control:
     loop_var: site_left
     label: "{{ site_left.tasks }}"
-  when: site_left.hosts is not defined or inventory_hostname in site_left.hosts

@@ -142,3 +142,29 @@ def test_no_token_is_shown_or_kept(play: Play, tmp_path: Path, verbosity: str) -
     assert done.of("membership")["w1"]["join_token"] == "SWMTKN-1-of-workers"
     assert "SWMTKN" not in done.output.partition("Create the swarm, or update its settings")[2]
     assert "cluster_tokens" in done.output
+
+
+@pytest.mark.parametrize("arguments", [(), ("--tags", "host,firewall,services")])
+def test_a_manager_that_fails_in_the_rest_of_its_firewall_is_not_used_again(play: Play, arguments: tuple[str, ...]) -> None:
+    """Ansible runs the files of a loop in the order in which the first host has included them."""
+    lacks_package = {"failed": True, "msg": "Package ipset is not installed.", "backend": "iptables", "missing_packages": ["ipset"]}
+    nodes = {"w1": Node(), "m1": Node("manager", results={"firewall": lacks_package}), "m2": Node("manager"), "m3": Node("manager")}
+    groups = {"swarm_workers": ["w1"], "swarm_managers": ["m1", "m2", "m3"]}
+    plans = {"*": {"*": {}, "host": CHANGED, "firewall": CHANGED, "services": CHANGED}}
+    done = play("site", nodes, "--forks", "1", *arguments, groups=groups, plans=plans, **OBJECTS)
+    assert done.returncode == 2, done.output
+    assert "Install missing packages" in done.output
+    assert list(done.of("services")) == ["m2"], done.output
+
+
+@pytest.mark.parametrize("variable", ["swarm_secrets", "swarm_registries"])
+def test_the_test_packets_do_not_wait_for_a_lookup(play: Play, variable: str) -> None:
+    entries = {
+        "swarm_secrets": {"name": "password", "content": "{{ from_store }}"},
+        "swarm_registries": {"server": "registry.test", "username": "deploy", "password": "{{ from_store }}"},
+    }
+    variables = {"from_store": "{{ lookup('ansible.builtin.pipe', 'echo of-the-shop') }}", variable: [entries[variable]]}
+    nodes = {"m1": Node("manager", variables=variables), "w1": Node(swarm="", variables=variables)}
+    done = play("site", nodes, "--check", plans={"*": {"*": {}}})
+    assert done.returncode == 0, done.output
+    assert {host for host, module in done.runs if module == "_preflight_host"} == {"m1", "w1"}
