@@ -20,7 +20,7 @@ class ActionModule(ActionBase):
 
     @readable
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return whether a part has changed anything, or the first failure. Each part registers its result as its own task would."""
+        """Return the steps of all parts, or the first failure. Each part registers its result as its own task would."""
         super().run(tmp, task_vars)
         end_with_ansible()
         try:

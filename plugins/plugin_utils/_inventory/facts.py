@@ -25,7 +25,6 @@ _SETTING = re.compile(
 )
 """Variables of Ansible that can be undefined, but are no facts."""
 _JINJA = re.compile(r"\{[{%](.*?)[%}]\}", re.DOTALL)
-_LOOKUP_OF_USER = re.compile(r"\b(lookup|query|q)\s*\((?!'meshwork\.swarm\._)")
 _TEMPLATE_LOOKUP = re.compile(r"""['"](?:ansible\.\w+\.)?template['"]\s*,\s*([^(),]+)[,)]""")
 _NAMED_TEMPLATE = re.compile(r"[\w./~-]+\.j2\b")
 _NAMED_FILE = re.compile(r"""\bfile:\s*['"]?([\w./~-]+)""")
@@ -33,11 +32,10 @@ _NAMED_FILE = re.compile(r"""\bfile:\s*['"]?([\w./~-]+)""")
 
 @dataclass(frozen=True)
 class FactUse:
-    """Whether values use facts, and whether these can be the facts of other hosts. With `has_lookup`, they can take any time."""
+    """Whether values use facts, and whether these can be the facts of other hosts."""
 
     used: bool = False
     of_other_hosts: bool = False
-    has_lookup: bool = False
 
 
 def has_facts(variables: Mapping[str, Any]) -> bool:
@@ -52,12 +50,10 @@ def find_fact_use(
     waiting = [*values, *templates_in(stack_files)]
     words: set[str] = set()
     lookups: set[str] = set()
-    has_lookup = False
     while waiting:
         for expression in _expressions(waiting.pop()):
             new_words = set(re.findall(r"\w+", expression)) - words
             words |= new_words
-            has_lookup |= bool(_LOOKUP_OF_USER.search(expression))
             waiting += [variables[word] for word in new_words if word in variables and word not in OF_ALL_HOSTS]
             new_lookups = set(_TEMPLATE_LOOKUP.findall(expression)) - lookups
             lookups |= new_lookups
@@ -66,7 +62,7 @@ def find_fact_use(
             for argument in new_lookups:
                 waiting += templates_in(_lookup_paths(argument, variables, template), all_are_templates=True)
     used = any(_is_fact(word, variables) for word in words)
-    return FactUse(used, used and "hostvars" in words, has_lookup)
+    return FactUse(used, used and "hostvars" in words)
 
 
 def _is_fact(name: str, variables: Mapping[str, Any]) -> bool:

@@ -180,6 +180,13 @@ def censored_message(message: str) -> str:
     return without_secrets(message)
 
 
+def censored_report(report: Json) -> Json:
+    """Return the services that a batch has read without secrets, as a task of cluster_info would."""
+    for learn_once in _LEARNERS:
+        learn_once()
+    return censored(report)
+
+
 def _with_censored_events(result: Json) -> Json:
     """Censor the error and the warnings, which Ansible has wrapped in its own objects."""
     revise_warnings(without_secrets)

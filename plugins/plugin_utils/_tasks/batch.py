@@ -13,6 +13,7 @@ from ...module_utils._base.core.table import Json
 from .._model.run import Run
 from .._plan.batches import Batch, Part
 from .._runtime.ansible_internals import without_log
+from .._runtime.known_secrets import censored_report
 from .._runtime.messages import with_variables
 from .._runtime.output import FAULTS
 from .._runtime.results import merge_results
@@ -21,8 +22,9 @@ from .confirmation import confirmed, with_own_process
 from .module_runs import outcomes_of
 from .task import NOTHING_TO_DO, current_run, finish_phase, phase_options, refusal
 
-OF_TASK = ("changed", "failed", "msg", "warnings", "deprecations", "ansible_facts", "exception", "module_stderr", "module_stdout")
-"""What the task returns of its parts, and prints after a failure. A report can have the join tokens, and a step a value of the vault."""
+OF_TASK = ("changed", "failed", "msg", "steps", "warnings", "deprecations", "ansible_facts", "exception", "module_stderr", "module_stdout")
+"""What the task returns of its parts. A report is long, and can have the join tokens."""
+IS_OUTER = "_is_outer"
 CRASHED = "The module has ended with an internal error. Please report this, with the versions of the collection and of Docker."
 """Without a log, Ansible hides the error of a module, which could quote a token."""
 
@@ -48,16 +50,24 @@ def apply_batch(action: Any, variables: Json, batch: Batch) -> Json:
         if outcome is None:
             # an earlier part has left its work to the tasks of its role
             break
+        is_crash = outcome.pop(IS_OUTER, False)
         result = finish_phase(action, run, part.task, part.task.after(run, outcome))
         results.append({name: result[name] for name in (*OF_TASK, FAULTS) if name in result})
         if result.get("failed"):
-            results[-1]["msg"] = f"In the phase {part.phase}: {result.get('msg') or CRASHED}"
-            break
+            # nobody knows in which part a process has died
+            phases = dict.fromkeys(each.phase for each, _own in calls) if is_crash else [part.phase]
+            return _failure(reduce(merge_results, results), " or ".join(phases))
         # a host that was not read keeps its report
         if part.result and not (own is None and part.task.only_reads):
             registered[part.result.name] = result
     action.register_host_variables(registered)
     return {**reduce(merge_results, results), "_ansible_verbose_override": True}
+
+
+def _failure(result: Json, phase: str) -> Json:
+    """Ansible prints all of a failure, and a step can quote a value of the vault. The last lines of the run list the steps."""
+    shown = {name: value for name, value in result.items() if name != "steps"}
+    return {**shown, "msg": f"In the phase {phase}: {result.get('msg') or CRASHED}"}
 
 
 def _execute(action: Any, variables: Json, run: Run, batch: Batch, calls: Sequence[tuple[Part, Json]]) -> list[Json]:
@@ -70,7 +80,9 @@ def _execute(action: Any, variables: Json, run: Run, batch: Batch, calls: Sequen
     with without_log(action) if batch.has_tokens else nullcontext():
         own_variables = with_own_process(action, variables) if ends_with_firewall else variables
         outer = action._execute_module(f"{COLLECTION}_batch", {"modules": modules}, task_vars=own_variables)
-    outcomes = outcomes_of(outer, run.host)
+    if "outcomes" not in outer:
+        return [{**outer, "failed": True, IS_OUTER: True}]
+    outcomes = [censored_report(outcome) if "services" in outcome else outcome for outcome in outcomes_of(outer, run.host)]
     if ends_with_firewall and len(outcomes) == len(modules):
         outcomes[-1] = confirmed(action, variables, outcomes[-1])
     return outcomes

@@ -11,21 +11,37 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._base.core.waiting import look_until
 from .._model.run import Run
 from .._results.common import LIVE_MANAGER_HOSTS, SITE_HOST_PLAN, SITE_PHASE
 from .._results.diagnosis import PREFLIGHT_HOST
 from .._roles.networks_role.addresses import host_addresses
 from .._roles.preflight_role.tasks import WITH_PLAN, exchange_test_packets
+from .._runtime.output import recall, remember
 from .planning import plan_host
 from .task import current_run
+
+READY_SECONDS = 600
 
 
 def plan_with_test_packets(action: Any, variables: Mapping[str, Any]) -> Json:
     """Return the plans of the host, and register the result of its test packets."""
-    test_packets = exchange_test_packets(current_run(action, variables))
+    run = current_run(action, variables)
+    ready = f"ready-{variables['role_uuid']}"
+
+    def test_packets() -> Json:
+        # The hosts wait only so long for each other's packets, but lookups or a large inventory can keep one task busy for minutes.
+        remember(ready, [run.host])
+        look_until(lambda: recall(ready), set(run.active).issubset, READY_SECONDS, pause=0.05)
+        return exchange_test_packets(run)
+
     # the task is in an included file, but its plan is no phase
     outside = {name: value for name, value in variables.items() if name != SITE_PHASE.name}
-    result = plan_host(action, outside, test_packets)
+    try:
+        result = plan_host(action, outside, test_packets)
+    finally:
+        # nobody waits for a task that has failed
+        remember(ready, [run.host])
     if result.get("failed"):
         return result
     action.register_host_variables({PREFLIGHT_HOST.name: result.pop("_tested")})

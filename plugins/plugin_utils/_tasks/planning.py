@@ -4,7 +4,6 @@
 
 """Decides, reads and plans for an action plugin. A task does one of these, or all for a deploy."""
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -86,14 +85,17 @@ def leave_queue(action: Any, variables: Mapping[str, Any]) -> None:
         execute_module(action, DEPLOY, DeployRequest(unlock=True, _run=describe_run(variables)), variables)
 
 
-def plan_host(action: Any, variables: Mapping[str, Any], test_packets: Json | None = None) -> Json:
-    """Return the plans of the host of the task, and on the manager those of the swarm. `_tested` is the result of the `test_packets`."""
+def plan_host(action: Any, variables: Mapping[str, Any], test_packets: Callable[[], Json] | None = None) -> Json:
+    """Return the plans of the host of the task, and on the manager those of the swarm.
+
+    `test_packets` returns the options for these just before the module starts, and `_tested` is their result.
+    """
     run = current_run(action, variables, planning=True)
     requested = requested_plans(run)
     options = _plan_options(action, run, requested)
     is_deploy = bool(run.selection) and run.host == run.live_manager
     if test_packets:
-        result = _plan(action, {**options, "test_packets": {**test_packets, "reference_clock": time.time()}}, variables)
+        result = _plan(action, {**options, "test_packets": test_packets()}, variables)
     elif not requested.entries:
         result = DeployReport(plans={})
     elif is_deploy and not (action._task.check_mode or requested.problems):

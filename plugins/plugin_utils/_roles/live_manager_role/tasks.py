@@ -18,7 +18,6 @@ from ....module_utils._diagnosis.preflight.peers import list_peers
 from ....module_utils._firewall.rules.peers import members, peers, strays, uses
 from ....module_utils._networks.definitions.model import is_encrypted
 from ..._members.visibility import read_view, show_view
-from ..._model.facts import fact_use
 from ..._model.local_hosts import with_local_hosts
 from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
@@ -205,15 +204,12 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     if not run.own_play and needed_paths(run, hosts):
         includes.append({"role": "cluster", "tasks": "read_paths"})
     if joins or encrypts:
-        includes.append(_preflight_file(run, hosts.manager))
+        includes.append(_preflight_file(run))
     return includes
 
 
-def _preflight_file(run: Run, manager: str) -> Json:
+def _preflight_file(run: Run) -> Json:
     """Return the tasks for the test packets, which all hosts must exchange at the same time."""
     if int(run.own.raw.get("ansible_forks", 0)) < len(run.active):
         return {"role": "preflight", "tasks": "background"}
-    # a host evaluates its variables before its plan, and the others do not wait for a password manager
-    if run.selection or any(fact_use(run.site[host], host == manager).has_lookup for host in run.active):
-        return {"role": "preflight", "tasks": "hosts"}
-    return WITH_PLAN
+    return {"role": "preflight", "tasks": "hosts"} if run.selection else WITH_PLAN
