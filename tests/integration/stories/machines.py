@@ -137,9 +137,12 @@ class Machines:
         return sorted(line.strip() for line in found.splitlines()) == sorted(expected + SERVICES)
 
     def a_worker_calls_the_manager(self) -> bool:
-        """Whether the gossip of a worker has started from the manager alone. Otherwise the manager can stay alone after its restart."""
+        """Whether the gossip of a worker has started from the manager alone. Otherwise the manager can stay alone after its restart.
+
+        Engine 29.10 logs no such list, since it calls the present managers.
+        """
         line = "journalctl --unit docker --boot --output cat | grep 'The new bootstrap node list' | tail -1"
-        return any(f"[{self.addresses[self.manager]}]" in found for found in self.everywhere(line, self.workers).values())
+        return any(not found or f"[{self.addresses[self.manager]}]" in found for found in self.everywhere(line, self.workers).values())
 
     def rules(self) -> dict[str, list[str]]:
         """The rules and IP sets of this collection on each node. Rules of ip6tables start with "ip6 "."""
