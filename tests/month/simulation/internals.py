@@ -43,6 +43,7 @@ def start_ansible(collections: Path, printed: Callable[[str], None], execute: Ca
     ActionBase._execute_module = execute_module
     # the only command of a deploy ends the reservation of a host, which also expires before the next run
     ActionBase._low_level_execute_command = lambda *_arguments, **_options: {"rc": 0, "stdout": "", "stderr": ""}
+    ActionBase.register_host_variables = lambda action, variables: setattr(action, "registered", variables)
     ActionBase._early_needs_tmp_path = lambda _action: False
     Display.display = lambda _display, text, *_arguments, **_options: printed(text)
     basic.AnsibleModule.log = lambda *_arguments, **_options: None

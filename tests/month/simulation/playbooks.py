@@ -219,7 +219,9 @@ class Playbooks:
         plugin = internals.action_plugin(self._tree, task.action.removeprefix(COLLECTION))
         if not plugin:
             return self._execute_module(SimpleNamespace(_task=task, _connection=connection), task.action, task.args)
-        return plugin(task, connection, connection._play_context, task.get_loader(), templar).run(task_vars=templar.available_variables)
+        action = plugin(task, connection, connection._play_context, task.get_loader(), templar)
+        result = action.run(task_vars=templar.available_variables)
+        return {**result, "_ansible_registered": getattr(action, "registered", {})}
 
     def _reach(self, host: str) -> None:
         if self.is_off(host):
@@ -243,6 +245,8 @@ class Playbooks:
             delegate = part.get("_ansible_facts_of")
             for name in () if part.get("failed") else [delegate] if delegate else hosts:
                 play.variables.set_facts(name, part.get("ansible_facts", {}))
+            for name in hosts:
+                play.variables.set_facts(name, part.get("_ansible_registered", {}))
         for name in hosts if "register" in written else ():
             play.variables.set_facts(name, {written["register"]: {key: result[key] for key in result if not key.startswith("_ansible_")}})
         if result.get("unreachable") and not keywords.get("ignore_unreachable"):
