@@ -63,6 +63,8 @@ class Past:
     image: str = ""
     builds: dict[str, set[str]] = field(default_factory=dict)
     """What has last worked of each image."""
+    served: str = ""
+    """The image with its digest that has run for days. Its release has worked, whatever its checks say."""
     all_builds: set[str] = field(default_factory=set)
     markers: set[str] = field(default_factory=set)
     unproved_markers: set[str] = field(default_factory=set)
@@ -151,6 +153,10 @@ class Judge:
             self._past[step.name].is_touched = True
             self._past[step.name].markers.clear()
             self._kept_tags |= {step.value} if step.what == "cli-image" and Entry(step.name).in_stack else set()
+        if step.what == "days":
+            for name in (name for name, found in seen.objects.items() if found.works):
+                self._past[name].served = seen.objects[name].reference
+                self._past[name].unproved_markers.clear()
         self._remember(seen)
 
     def any_run(self, run: Run) -> None:
@@ -159,6 +165,9 @@ class Judge:
         _one_server_for_each_database(run.after)
         for name, found in run.after.objects.items():
             self._keeps_its_data(run, name, found)
+            served, before = self._past[name].served, run.before.objects.get(name)
+            if run.step.what == "site" and before and (before.reference, before.image) == (served, found.image):
+                demand(found.reference == served, 1, "an outage has changed a build", name)
         waited_for = [name for name, found in run.after.objects.items() if run.has_changed(name) and not found.works]
         demand(waited_for or not run.ended.has_timed_out, 6, "the run has waited for what it has not changed")
         if run.is_refused and not self.obstacles(run):

@@ -186,6 +186,9 @@ class Lab:
         kill = f"docker kill $(docker ps -q -f label=com.docker.swarm.service.name={service})"
         self._machines.everywhere(f"touch {FLAGS}/{service}; {kill}" if crashes else f"rm {FLAGS}/{service}", self._running, check=False)
 
+    def pass_days(self) -> None:
+        raise NotImplementedError("Days pass only in the simulation. Choose another seed.")
+
     def scale(self, service: str, replicas: int) -> None:
         self._docker(f"service scale --detach {service}={replicas}")
 

@@ -79,6 +79,11 @@ class Month:
         builds.append(f"{image.rpartition('/')[2].replace(':', '-')}-{len(builds) + 1}{flaw and '-'}{flaw}")
         self._world.push(image, builds[-1])
 
+    def _drop_old_builds(self, image: str) -> None:
+        for build in set(self._events.builds[image][:-1]) - self._events.lost:
+            self._events.lost.add(build)
+            self._world.drop(build)
+
     def _happens(self, step: Step) -> bool:
         """Let an event happen, unless it does not apply."""
         events, world, entry = self._events, self._world, self._commit.entries.get(step.name)
@@ -87,9 +92,7 @@ class Month:
             case "push" if entry and not events.is_registry_down:
                 self._push(entry.image, step.value)
             case "drop" if entry and not events.is_registry_down:
-                for build in set(events.builds[entry.image][:-1]) - events.lost:
-                    events.lost.add(build)
-                    world.drop(build)
+                self._drop_old_builds(entry.image)
             case "cli-scale" if is_service:
                 world.scale(step.name, int(step.value))
             case "cli-remove" if is_service:
@@ -105,6 +108,8 @@ class Month:
             case "crash" if is_service and not events.crashing and not events.off:
                 events.crashing.add(step.name)
                 world.switch_crash(step.name, True)
+            case "days":
+                world.pass_days()
             case "skip-file":
                 events.skips_file = step.value
             case "repair":

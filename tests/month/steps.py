@@ -28,6 +28,9 @@ DEPLOYS = ("site", "stack", "service", "pipeline", "role")
 """These apply the commit. `pipeline` is `stack` with a value for the variable of `keep_env`."""
 RUNS = (*DEPLOYS, "rollback", "restart", "scale", "adopt")
 GOOD_TAGS, BAD_TAG = TAGS[:-1], TAGS[-1]
+ANONYMOUS = "anonymous"
+LATE_FAILURES = 1000
+"""From this seed on, a month can be about a failed release that serves. Lower seeds keep the steps with which they have found faults."""
 
 
 @dataclass(frozen=True)
@@ -69,6 +72,8 @@ def edited(commit: Commit, step: Step) -> Commit | None:
             return replace(commit, ssd=commit.ssd | {step.name})
         case "add":
             return replace(commit, entries={**commit.entries, step.name: Entry(step.name, mounts={DATABASE_FOLDER: SERVERS[0]})})
+        case "unlabel":
+            return commit.changed(step.name, labels={}) if step.name in commit.entries else commit
         case "secret":
             return replace(commit, secret=f"password-{step.value}")
         case (
@@ -100,7 +105,7 @@ def _with_edit(commit: Commit, entry: Entry, step: Step) -> Commit:
 
 def _mounts(entry: Entry, step: Step) -> dict[str, str]:
     if step.what == "mount":
-        return {**entry.mounts, "/more": f"{entry.name}-more"}
+        return {**entry.mounts, "/more": "" if step.value == ANONYMOUS else f"{entry.name}-more"}
     if not entry.mounts:
         return {}
     *others, (target, source) = entry.mounts.items()
@@ -110,7 +115,7 @@ def _mounts(entry: Entry, step: Step) -> dict[str, str]:
 
 
 def draw(seed: int, episodes: int = 3) -> Plot:
-    return _Drawing(random.Random(seed)).plot(episodes)
+    return _Drawing(random.Random(seed)).plot(episodes, seed >= LATE_FAILURES)
 
 
 class _Drawing:
@@ -121,7 +126,7 @@ class _Drawing:
         self._first = self._first_commit()
         self._hero = chance.choice([name for name in self._first.entries if name != NEIGHBOR])
 
-    def plot(self, episodes: int) -> Plot:
+    def plot(self, episodes: int, has_late_failures: bool) -> Plot:
         known: list[Callable[[str], Iterator[Step]]] = [
             self._release,
             self._bad_release,
@@ -142,6 +147,9 @@ class _Drawing:
         steps = [replace(step, value=gap) if step.what == "skip-file" else step for step in steps]
         if self._sometimes(0.12):
             steps[first_episode:first_episode] = self._second_server()
+        served = [name for name in self._first.entries if name in PORTS]
+        if has_late_failures and served and self._sometimes(0.3):
+            steps[first_episode:] = self._one(self._late_outage, self._passing_files)(self._one(*served))
         return Plot(self._first, steps)
 
     def _sometimes(self, share: float = 0.5) -> bool:
@@ -284,6 +292,20 @@ class _Drawing:
             yield Step("delete", first)
         yield Step("add", second)
         yield replace(self._deploy(second), accepts=False)
+
+    def _late_outage(self, name: str) -> Iterator[Step]:
+        """A release fails only at its check, and serves for days before its tasks crash."""
+        release, remedy = (Step(what, name) for what in self._one(("mount", "rename"), ("push", "push")))
+        yield from (release, Step("check", name, "absent"), self._run("stack" if Entry(name).in_stack else "service", name))
+        yield from (Step("days"), Step("crash", name), remedy, Step("check", name, PAGE), self._run("site"))
+        yield from (Step("repair"), self._run("site"))
+
+    def _passing_files(self, name: str) -> Iterator[Step]:
+        """The files in an anonymous volume stop being disposable while a release that has failed at its check serves."""
+        yield from (Step("mount", name, ANONYMOUS), Step("site", accepts=True))
+        yield from (Step("line", name, "E"), Step("check", name, "absent"), self._run("site"))
+        yield from (Step("unlabel", name), self._run("site"))
+        yield from (Step("line", name, "F"), Step("check", name, PAGE), self._deploy(name))
 
     def _operation(self, name: str) -> Iterator[Step]:
         what = self._one("rollback", "rollback", "restart", "adopt")

@@ -105,6 +105,9 @@ class Simulation:
             flag.touch() if crashes else flag.unlink()
             node.programs = {key: program for key, program in node.programs.items() if program.owner != service}
 
+    def pass_days(self) -> None:
+        CLOCK.now += 3 * 24 * 3600
+
     def scale(self, service: str, replicas: int) -> None:
         document = self._inspect(service)
         document["Spec"]["Mode"]["Replicated"]["Replicas"] = replicas
