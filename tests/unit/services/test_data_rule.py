@@ -341,6 +341,13 @@ def test_recreation_of_a_network_stops_a_database_first(swarm: Swarm) -> None:
     assert swarm.engine.starts == [Start("node2", {PGDATA: "db"}, 0)] * 4
 
 
+def test_recreation_of_a_network_moves_a_global_service_without_a_node(swarm: Swarm) -> None:
+    swarm.run("networks", networks=[{"name": "back"}])
+    swarm.deploy(WEB | on("later") | {"mode": "global", "networks": [{"name": "back"}]}, wait=False)
+    outcome = swarm.run("networks", networks=[{"name": "back", "attachable": True, "replace": "rolling"}])
+    assert outcome.startswith(("silent", "warned")), outcome
+
+
 def test_recreation_of_the_ingress_network(swarm: Swarm) -> None:
     swarm.create(DB | START_FIRST | {"publish": [{"published_port": 5432, "target_port": 5432}]})
     outcome = swarm.run("ingress_network", subnets=[{"subnet": "10.99.0.0/24"}], replace="in_use")

@@ -16,7 +16,7 @@ from ..._base.core.context import NetworksContext
 from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence, at
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
-from ..._base.core.plan import Plan, Step
+from ..._base.core.plan import Plan, Step, Verdict
 from ..._base.core.table import Json, check_api, show
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
@@ -267,5 +267,7 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
     hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
     spec = moved_spec(document, move, ids, hosts)
-    apply_call(engine, replace(step, call=write_service(document, spec, step.verdict)))
+    # the rule for data sees only the steps with an impact. A global service without a node gets no task
+    verdict = step.verdict if step.impact else Verdict.KNOWN_SPEC
+    apply_call(engine, replace(step, call=write_service(document, spec, verdict)))
     return spec
