@@ -25,8 +25,20 @@ def shop(run_module, tmp_path):
 def worked(shop):
     listed = ServiceList(shop.engine)
     records = Records(shop.engine, listed, shop.engine.now.timestamp())
-    spec = last_working(records.of_service("shop_web"), "shop_web", lambda name: listed.progress([name])[0].done)
+    spec = last_working(records.of_service("shop_web"), "shop_web", lambda name: listed.progress([name])[0])
     return spec and image_of(spec)
+
+
+def crash(shop):
+    for task in shop.engine.managed().tasks:
+        if task["Status"]["State"] == "running":
+            task["Status"].update(State="failed", Err="task: non-zero exit (1)")
+
+
+def refusal(shop, tag):
+    with pytest.raises(AssertionError):
+        shop.deploy(tag)
+    return str(shop.plans["stack_services"]["problems"])
 
 
 @pytest.mark.parametrize(
@@ -54,8 +66,8 @@ def test_a_release_without_a_port_or_a_check_has_one_too(shop):
     assert worked(shop) == "web:1"
 
 
-@pytest.mark.parametrize(("tag", "image"), [("crash", "web:1"), ("2", "web:2")])
-def test_after_a_day_an_unverified_release_has_worked_if_it_runs(shop, tag, image):
+@pytest.mark.parametrize(("tag", "image"), [("crash", "web:crash"), ("2", "web:2")])
+def test_after_a_day_an_unverified_release_has_worked(shop, tag, image):
     shop.deploy("1")
     if tag == "crash":
         shop.deploy(tag)
@@ -97,6 +109,51 @@ def test_a_failed_release_that_has_kept_the_task_is_no_consent_to_the_loss_of_it
     shop.web["deploy"]["labels"]["meshwork.swarm.check"] = '{"port": 80, "status": 204}'
     assert shop.deploy("1")["failed"]
     shop.web["environment"] = {"A": "b"}
-    with pytest.raises(AssertionError):
-        shop.deploy("1")
-    assert reason in str(shop.plans["stack_services"]["problems"])
+    assert reason in refusal(shop, "1")
+
+
+def test_an_outage_is_no_consent_to_hide_the_volume_of_a_release_that_has_served(shop):
+    assert not shop.deploy("1")["failed"]
+    shop.web["volumes"], shop.has_database = ["/srv/uploads:/data"], False
+    assert shop.deploy("2")["failed"]
+    shop.has_database = True
+    shop.wait(days=90)
+    crash(shop)
+    shop.web["volumes"] = ["/srv/other:/data"]
+    assert "/srv/uploads" in refusal(shop, "3")
+
+
+def test_an_outage_is_no_consent_to_the_removal_of_a_service_that_has_served(shop):
+    shop.services = {"api": {"image": "api:1"}}
+    assert not shop.deploy("1")["failed"]
+    shop.services["web"], shop.web["volumes"], shop.has_database = shop.web, ["/srv/uploads:/data"], False
+    assert shop.deploy("1")["failed"]
+    shop.wait(days=90)
+    crash(shop)
+    del shop.services["web"]
+    assert "has local data" in refusal(shop, "1")
+
+
+def test_an_outage_brings_no_new_build_to_a_first_release_that_has_served(shop):
+    shop.entry, shop.has_database = {"check_image": True}, False
+    shop.engine.distribution.builds["web:1"] = "one"
+    assert shop.deploy("1")["failed"]
+    served, shop.has_database = image_of(shop.document()["Spec"]), True
+    shop.wait(days=90)
+    shop.engine.distribution.builds["web:1"] = "two"
+    crash(shop)
+    shop.deploy("1")
+    assert image_of(shop.document()["Spec"]) == served
+
+
+def test_an_unverified_release_is_no_consent_to_the_loss_of_a_database(shop):
+    shop.web.update(image="postgres:17")
+    shop.running = lambda: {"web": "1"}
+    with patch.object(data_steps, "report", return_value=DataReport()):
+        assert not shop.deploy("1")["failed"]
+        shop.web["environment"], shop.has_database = {"A": "a"}, False
+        assert shop.deploy("1")["failed"]
+    shop.has_database = True
+    shop.wait(hours=20)
+    shop.web["environment"] = {"A": "b"}
+    assert "on no named volume" in refusal(shop, "1")

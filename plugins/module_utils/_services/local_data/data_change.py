@@ -17,7 +17,7 @@ from ..spec.image_names import image_of
 from ..spec.local_data import LocalData, Storage, abandoned, names_mount
 from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
-from ..spec.tasks import is_running, last_created, same_template
+from ..spec.tasks import is_running, last_created
 from .database_mounts import Files
 
 _PLACEMENT = tuple(row for row in SERVICE if row.option.startswith("placement."))
@@ -123,11 +123,6 @@ class Change:
         # without any suitable node, the tasks only stop
         evicted = bool(self.suitable) and any(node not in self.suitable for node in self.homes)
         return bool(self.tasks_before and self.tasks_after) and (self.replaces_all or evicted)
-
-    @property
-    def has_only_failed_tasks(self) -> bool:
-        """Whether a failed release has replaced the tasks that worked. One that changed only a label has kept them."""
-        return bool(self.worked) and not same_template(self.worked or {}, self.old.spec)
 
     @property
     def never_started(self) -> bool:

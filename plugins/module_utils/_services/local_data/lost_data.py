@@ -172,7 +172,9 @@ def anonymous_volumes(change: Change) -> Iterator[Risk]:
     """Find the data that ends with its task, if the step replaces this task, or creates the mount for the next update to drop."""
     yield from loose_database(change)
     old, new = passing_mounts(change.old.spec), passing_mounts(change.after)
-    dropped = old if change.replaces_tasks and change.runs and not change.has_only_failed_tasks else []
+    # only a mount that a failed release has added goes without a question
+    guarded = [path for path in old if path in passing_mounts(change.worked or change.old.spec)]
+    dropped = guarded if change.replaces_tasks and change.runs else []
     known = [*old, *passing_mounts(change.worked or {})]
     folders = [files.folder for files in (change.old, change.new) if files.lacks_volume]
     for target in dict.fromkeys((*dropped, *(path for path in new if path not in known))):
@@ -188,7 +190,8 @@ def anonymous_volumes(change: Change) -> Iterator[Risk]:
 
 def loose_database(change: Change) -> Iterator[Risk]:
     """Yield the risk of a database without a named volume, if the step creates it so, or replaces its task."""
-    loses = change.old.lacks_volume and change.replaces_tasks and not change.reverts and not change.has_only_failed_tasks
+    is_guarded = not change.worked or (change.runs and Files(change.worked).lacks_volume)
+    loses = change.old.lacks_volume and change.replaces_tasks and not change.reverts and is_guarded
     files = change.old if loses else change.new
     had_none = change.old.lacks_volume or Files(change.worked or {}).lacks_volume
     is_new = change.new.lacks_volume and not had_none and not change.old.databases

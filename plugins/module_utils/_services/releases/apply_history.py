@@ -13,12 +13,13 @@ from typing import Any
 from ..._base.core.context import ServicesContext
 from ..._base.core.plan import Plan, Problem, Step, Wait
 from ..._base.core.stack import IMAGE_LABEL, stack_of
-from ..._base.core.table import Document, dig, parse
+from ..._base.core.table import Document, parse
 from ..._base.engine.releases import subject_of
 from ..planner.fingerprints import changed_options, differing, places, release_options
 from ..planner.model import RequestedServices, Services
 from ..planner.plan import plan_services
 from ..progress.read import ServiceList
+from ..progress.service_progress import Progress
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from .earlier_release import Rollback, with_old_contents
@@ -67,18 +68,10 @@ class Recording:
         names = [name for name in named if is_unfinished(services[name]) or name in self._records.of_service(name).record.unverified]
         # one call reads the tasks of all
         self._listed.tasks([services[name]["ID"] for name in names])
-        specs = {name: last_working(self._records.of_service(name), name, self._is_running) for name in names}
+        specs = {name: last_working(self._records.of_service(name), name, self._progress) for name in names}
         leaving = [item.name for item in requested.items if item.state == "absent" and item.name in requested.unasked]
         specs.update(dict.fromkeys(filter(self._came_with_failure, leaving)))
         return {name: spec for name, spec in specs.items() if spec is None or changed_options(spec, services[name]["Spec"])}
-
-    def is_recent(self, name: str) -> bool:
-        """Return whether the current release of a service is from the last day, as far as its record or Docker says."""
-        history = self._records.of_service(name)
-        release = history.record.unverified.get(name)
-        if release and history.is_about_current_spec(name):
-            return not is_older(release.time, history.clock)
-        return not is_older(dig(history.services[name], ("UpdateStatus", "StartedAt")) or "", history.clock)
 
     def _came_with_failure(self, name: str) -> bool:
         """Return whether a deploy of the last day has created a service, and has then failed at any service of its stack."""
@@ -216,6 +209,9 @@ class Recording:
                 self._records.histories.clear()
                 self._records.configs.store(subject, show_record(record))
 
+    def _progress(self, name: str) -> Progress:
+        return self._listed.progress([name], self._records.clock)[0]
+
     def _is_running(self, name: str) -> bool:
         return all(service.done for service in self._listed.progress([name], self._records.clock))
 
@@ -255,7 +251,7 @@ class Recording:
 
     def _has_never_run(self, name: str) -> bool:
         history = self._records.of_service(name)
-        return name in history.record.unverified and not self._is_running(name) and last_working(history, name, self._is_running) is None
+        return name in history.record.unverified and not self._is_running(name) and last_working(history, name, self._progress) is None
 
     def _is_release(self, history: History, name: str, spec: Document) -> bool:
         if changed_options(history.spec(name), spec) or self._new_values(name):

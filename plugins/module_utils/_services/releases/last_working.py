@@ -8,30 +8,33 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ..._base.core.table import Document
+from ..._base.core.table import Document, dig
 from ..planner.fingerprints import Earlier, changed_options, patched
+from ..progress.service_progress import Progress
 from .history import History
 from .unverified import is_older, is_unfinished
 
 
-def last_working(history: History, name: str, is_running: Callable[[str], bool]) -> Document | None:
+def last_working(history: History, name: str, progress_of: Callable[[str], Progress]) -> Document | None:
     """Return the spec of the last release of a service that worked, or None if none has.
 
-    `is_running` says whether all tasks of a service run with its current spec.
+    A release that is older than a day has worked, unless tasks from before it still run. It can have served until an outage, and have
+    data that its users would miss.
     """
     service = history.services[name]
-    release = history.record.unverified.get(name)
-    if release and history.is_about_current_spec(name):
-        # a release that has run for a day can have data that its users would miss
-        if is_older(release.time, history.clock) and is_running(name):
-            return history.spec(name)
+    is_unverified = name in history.record.unverified and history.is_about_current_spec(name)
+    release = history.record.unverified[name] if is_unverified else None
+    began = release.time if release else dig(service, ("UpdateStatus", "StartedAt")) or ""
+    if is_older(began, history.clock) and not progress_of(name).old:
+        return history.spec(name)
+    if release:
         is_same_service = release.service_id in ("", service["ID"])
         if release.earlier and is_same_service:
             return _restored(history, name, release.earlier)
         # a record without fingerprints only notes which checks of others the service has broken
         return None if release.fingerprints else history.spec(name)
     previous = service.get("PreviousSpec")
-    if not previous or not is_unfinished(service) or is_running(name):
+    if not previous or not is_unfinished(service) or progress_of(name).done:
         return history.spec(name)
     member = history.member(name)
     # a second bad release, a restart or a scale has replaced Docker's previous spec

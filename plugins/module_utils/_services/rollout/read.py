@@ -59,8 +59,6 @@ def read_swarm(run: Rollout) -> Services:
 def _with_builds(run: Rollout, found: Services) -> RequestedServices:
     """Return the request with its builds. A new build can run a job again, which then gets the release of the services."""
     suspects = run.progress([*found.worked]) if run.images.asks else []
-    # an older release can have served until this outage, unless the tasks from before it still run
-    suspects = [service for service in suspects if service.old or run.history.is_recent(service.name)]
     failing = {service.name for service in suspects if service.stopped or (service.failed and not service.done)}
     chosen = run.images.with_builds(run.requested, found, failing)
     with_reruns = run.history.with_reruns(chosen, found)
