@@ -26,7 +26,7 @@ from .waiting import FIRST_SECONDS
 
 def first_answers(action: Any, variables: Json) -> list[ModuleRun]:
     """Return the request of the comparison if that comes next, and if nothing has run before that could be worse now."""
-    if SITE_PHASE.of(variables) != SERVICES:
+    if variables.get(SITE_PHASE.name) != SERVICES:
         return []
     # the removal of unused secrets changes no answer
     files = [file for file in SITE_PLAN.of(variables)["_includes"] if file["tasks"] != "old_contents"]
