@@ -71,7 +71,8 @@ def test_each_role_that_defers_faults_reports_them(role):
 
 @pytest.mark.parametrize("name", [name for name, each in PLAYBOOKS.items() if each.changes and name != "exec"])
 def test_each_playbook_that_changes_something_reports_faults(name):
-    assert re.search(r"_show:\n +(outcome|result|faults):", (CHECKOUT / "playbooks" / f"{name}.yml").read_text())
+    tasks = "roles/site/tasks/main.yml" if name == "site" else f"playbooks/{name}.yml"
+    assert re.search(r"_show:\n +(outcome|result|faults):", (CHECKOUT / tasks).read_text())
 
 
 def test_the_task_of_a_module_fails_after_its_steps(play):
