@@ -44,3 +44,14 @@ def test_the_failure_of_a_phase_shows_no_secret_of_an_earlier_one(release: str) 
     ended = play_scenario(release, fail_after_a_setting_from_the_vault)
     assert "`systemd-run " in ended.output, ended.output[-2500:]
     assert base64.b64encode(TOKEN.encode()).decode() not in ended.output
+
+
+def plan_one_host_at_a_time(stage: Stage) -> Ended:
+    with stage.hosts():
+        own = {"hosts": "swarm", "gather_facts": False, "throttle": 1, "roles": ["meshwork.swarm.site"]}
+        return stage.play([own], {"preflight_seconds": 20}, "--check")
+
+
+def test_the_hosts_exchange_their_test_packets_in_a_play_with_throttle() -> None:
+    ended = play_scenario(TREE, plan_one_host_at_a_time)
+    assert ended.returncode == 0, ended.output[-2500:]

@@ -11,7 +11,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.wording import list_names
 from .._model.run import Run
 from .._plan.scope import with_play_tags
-from .._runtime.ansible_internals import hosts_in_limit
+from .._runtime.ansible_internals import COLLECTION, hosts_in_limit
 from .command_line import check_extra_variables
 from .whole_inventory import incomplete_inventory
 
@@ -28,11 +28,25 @@ def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str
         return [str(error)]
     if task.get_play().serial:
         return [f"{ONE_PLAN}, so it does not support `serial`. Remove `serial` from the play."]
+    if _has_other_engine(task, run):
+        return [f"{ONE_PLAN}, with the default socket of Docker on each host. Remove docker_host from its `module_defaults`."]
     if tags := ", ".join(_lost_tags(task, run)):
         return [
             f"--tags {tags} selects an include, but not the work of the role site in it. Add `apply: {{tags: [{tags}]}}` to its options."
         ]
     return [] if run.site.groups.problems else _host_problems(task, run, variables["role_uuid"])
+
+
+def _has_other_engine(task: Any, run: Run) -> bool:
+    """Return whether `module_defaults` name another socket. They would reach some of our tasks, but neither the plan nor a batch."""
+    for defaults in task.module_defaults or ():
+        for name, options in defaults.items():
+            if name.removeprefix("group/").startswith(COLLECTION) and isinstance(options, Mapping):
+                # in a mapping, Ansible accepts `omit`
+                socket = run.own.template({"docker_host": options.get("docker_host")}).get("docker_host")
+                if socket and not str(socket).endswith("/run/docker.sock"):
+                    return True
+    return False
 
 
 def _lost_tags(task: Any, run: Run) -> list[str]:
@@ -56,6 +70,6 @@ def _host_problems(task: Any, run: Run, call: str) -> list[str]:
     # only a `rescue` keeps such a host in the play
     if failed := [host for host in run.active if run.info_of(host).get("failed")]:
         return [f"{list_names(failed)}: the run has failed there, so the plan would be incomplete. Nothing was changed."]
-    if skipping := [host for host in run.active if run.info_of(host).get("_call") != call and not run.info_of(host).get("unreachable")]:
+    if skipping := [host for host in run.active if run.info_of(host).get("_call") != call]:
         return [f"{ONE_PLAN}, and its condition is false for {list_names(skipping)}. {fix}"]
     return []

@@ -7,3 +7,4 @@
   meshwork.swarm._preflight_host:
     _phase: exchange_test_packets
   register: preflight_host
+  throttle: 0

@@ -6,6 +6,8 @@
 # The plan follows --tags and --skip-tags, so the tasks here always run.
 - name: Configure the swarm
   tags: [always]
+  # the run continues without an unreachable host, but only if Ansible takes it out of the play
+  ignore_unreachable: false
   block:
     - name: Read the hosts, and plan their changes
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan_{{ 'objects' if ansible_run_tags is subset(['networks', 'services', 'stacks'])

@@ -168,3 +168,32 @@ def test_the_test_packets_do_not_wait_for_a_lookup(play: Play, variable: str) ->
     done = play("site", nodes, "--check", plans={"*": {"*": {}}})
     assert done.returncode == 0, done.output
     assert {host for host, module in done.runs if module == "_preflight_host"} == {"m1", "w1"}
+
+
+def play_with_role(folder: Path, **keywords: object) -> str:
+    own = folder / "own.yml"
+    own.write_text(json.dumps([{"hosts": "swarm", "gather_facts": False, "roles": ["meshwork.swarm.site"], **keywords}]))
+    return str(own)
+
+
+def test_no_task_waits_for_another_one_in_a_play_of_the_user(play: Play, tmp_path: Path) -> None:
+    done = play(play_with_role(tmp_path, throttle=1), {"m1": Node("manager"), "w1": Node(swarm="")}, "--check", plans={"*": {"*": {}}})
+    assert done.returncode == 0, done.output
+    assert {host for host, module in done.runs if module == "_preflight_host"} == {"m1", "w1"}
+
+
+def test_an_unreachable_host_is_left_out_also_if_the_play_ignores_it(play: Play, tmp_path: Path) -> None:
+    nodes = {"m1": Node("manager"), "w1": Node(up=False)}
+    done = play(play_with_role(tmp_path, ignore_unreachable=True), nodes, plans={"*": OF_HOSTS})
+    assert done.returncode == 4, done.output
+    assert "Left out: w1" in done.output
+    assert list(done.of("firewall")) == ["m1"]
+
+
+@pytest.mark.parametrize(("socket", "is_refused"), [("unix:///run/other.sock", True), ("unix:///var/run/docker.sock", False), ("", False)])
+def test_the_role_does_not_plan_on_one_engine_and_deploy_on_another(play: Play, tmp_path: Path, socket: str, is_refused: bool) -> None:
+    defaults = {"group/meshwork.swarm.swarm": {"docker_host": "{{ socket | default(omit, true) }}", "timeout": 30}}
+    own = play_with_role(tmp_path, module_defaults=defaults, vars={"socket": socket})
+    done = play(own, {"m1": Node("manager")}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
+    assert (done.returncode, bool(done.changes)) == ((2, False) if is_refused else (0, True)), done.output
+    assert ("Remove docker_host" in done.text) == is_refused

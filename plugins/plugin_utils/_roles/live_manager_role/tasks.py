@@ -212,4 +212,5 @@ def _preflight_file(run: Run) -> Json:
     """Return the tasks for the test packets, which all hosts must exchange at the same time."""
     if int(run.own.raw.get("ansible_forks", 0)) < len(run.active):
         return {"role": "preflight", "tasks": "background"}
-    return {"role": "preflight", "tasks": "hosts"} if run.selection else WITH_PLAN
+    # With the plan, each task waits for all others. In a play of the user, `throttle` or a `rescue` can keep one from starting.
+    return {"role": "preflight", "tasks": "hosts"} if run.selection or in_site_of_user(run.own.raw) else WITH_PLAN
