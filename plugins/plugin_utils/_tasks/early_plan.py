@@ -32,7 +32,7 @@ def plan_with_test_packets(action: Any, variables: Mapping[str, Any]) -> Json:
     def test_packets() -> Json:
         # The hosts wait only so long for each other's packets, but lookups or a large inventory can keep one task busy for minutes.
         remember(ready, [run.host])
-        look_until(lambda: recall(ready), set(run.active).issubset, READY_SECONDS, pause=0.05)
+        look_until(lambda: recall(ready), (run.reports.keys() & run.active).issubset, READY_SECONDS, pause=0.05)
         return exchange_test_packets(run)
 
     # the task is in an included file, but its plan is no phase
