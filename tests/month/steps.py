@@ -30,7 +30,7 @@ RUNS = (*DEPLOYS, "rollback", "restart", "scale", "adopt")
 GOOD_TAGS, BAD_TAG = TAGS[:-1], TAGS[-1]
 ANONYMOUS = "anonymous"
 LATE_FAILURES = 1000
-"""From this seed on, a month can be about a failed release that serves. Lower seeds keep the steps with which they have found faults."""
+"""From this seed on, a month can be about a failed release that stays. Lower seeds keep the steps with which they have found faults."""
 
 
 @dataclass(frozen=True)
@@ -150,6 +150,8 @@ class _Drawing:
         served = [name for name in self._first.entries if name in PORTS]
         if has_late_failures and served and self._sometimes(0.3):
             steps[first_episode:] = self._one(self._late_outage, self._passing_files)(self._one(*served))
+        elif has_late_failures and served and self._sometimes(0.2):
+            steps[first_episode:] = self._weekend(self._one(*served))
         return Plot(self._first, steps)
 
     def _sometimes(self, share: float = 0.5) -> bool:
@@ -299,6 +301,11 @@ class _Drawing:
         yield from (release, Step("check", name, "absent"), self._run("stack" if Entry(name).in_stack else "service", name))
         yield from (Step("days"), Step("crash", name), remedy, Step("check", name, PAGE), self._run("site"))
         yield from (Step("repair"), self._run("site"))
+
+    def _weekend(self, name: str) -> Iterator[Step]:
+        """A release never starts. Days later, its pipeline runs again, and then that of the revert."""
+        deploy = self._run("stack" if Entry(name).in_stack else "service", name)
+        yield from (Step("tag", name, BAD_TAG), deploy, Step("days"), deploy, Step("revert"), deploy)
 
     def _passing_files(self, name: str) -> Iterator[Step]:
         """The files in an anonymous volume stop being disposable while a release that has failed at its check serves."""

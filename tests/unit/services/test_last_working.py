@@ -157,3 +157,19 @@ def test_an_unverified_release_is_no_consent_to_the_loss_of_a_database(shop):
     shop.wait(hours=20)
     shop.web["environment"] = {"A": "b"}
     assert "on no named volume" in refusal(shop, "1")
+
+
+@pytest.mark.parametrize("mark", ["paused", "unverified"])
+def test_the_retry_of_a_release_that_never_ran_still_fails_after_days(shop, mark):
+    shop.services = {"web": {"image": "web:${TAG}"}, "api": {"image": "api:1"}}
+    assert not shop.deploy("1")["failed"]
+    if mark == "paused":
+        shop.update_container_by_hand(Image="web:crash")
+        shop.engine.managed().services[shop.document()["ID"]]["UpdateStatus"] = {
+            "State": "paused",
+            "StartedAt": f"{shop.engine.now:%FT%TZ}",
+        }
+    assert shop.deploy("crash")["failed"]
+    shop.wait(days=3)
+    shop.services["api"], shop.options = {"image": "api:2"}, {"_spares_failing": True}
+    assert shop.deploy("crash")["failed"] and shop.running() == {"api": "2"}

@@ -15,7 +15,7 @@ from ..local_data.database_mounts import Files
 from ..planner.fingerprints import changed_options
 from ..planner.model import Services
 from ..progress.service_progress import Progress
-from ..releases.unverified import CHECK
+from ..releases.unverified import CHECK, is_unfinished
 from .work import Rollout, changes_service
 
 
@@ -54,8 +54,9 @@ def why_left_out(run: Rollout, service: Progress, found: Services) -> str:
         return "it is down, because the inventory drains its node"
     if not (service.is_failing and service.name in run.state.old_failures):
         return ""
-    # each retry of a release fails until it works
-    if service.name in found.worked and not run.requested.rolls_back:
+    # each retry of a release fails until it works, however old the release is
+    is_open = service.name in found.unverified or is_unfinished(run.listed.by_name[service.name])
+    if is_open and not run.requested.rolls_back:
         return ""
     if service.unplaced and not service.running and run.listed.drained_nodes(service.name, run.context.drained):
         return "it is down, because the inventory drains a node, and no other one has room for it"
