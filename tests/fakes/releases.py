@@ -56,6 +56,8 @@ class _Engine(SchedulingEngine):
         answer = super()._change(call, body)
         if call.path == "/configs/create":
             self.managed().configs[answer["ID"]]["CreatedAt"] = f"{self.now:%FT%TZ}"
+        if call.path == "/services/create":
+            self.managed().services[answer["ID"]]["CreatedAt"] = f"{self.now:%FT%TZ}"
         return answer
 
     def _run_tasks(self, service: Json) -> None:

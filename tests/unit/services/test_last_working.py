@@ -173,3 +173,13 @@ def test_the_retry_of_a_release_that_never_ran_still_fails_after_days(shop, mark
     shop.wait(days=3)
     shop.services["api"], shop.options = {"image": "api:2"}, {"_spares_failing": True}
     assert shop.deploy("crash")["failed"] and shop.running() == {"api": "2"}
+
+
+def test_the_failures_of_a_neighbor_are_no_consent_to_the_removal_of_a_service_that_has_served(shop):
+    assert not shop.deploy("1")["failed"]
+    shop.services["files"] = {"image": "files:1", "volumes": ["/srv/uploads:/data"]}
+    for number in range(4):
+        assert shop.deploy(f"bad{number}")["failed"]
+        shop.wait(hours=20)
+    del shop.services["files"]
+    assert "has local data" in refusal(shop, "2")

@@ -78,7 +78,8 @@ class Recording:
         if name not in self._records.services:
             return False
         history = self._records.of_service(name)
-        is_recent = not is_older(history.record.time, history.clock)
+        # the record has the time of the last attempt, which each retry renews
+        is_recent = not is_older(history.services[name].get("CreatedAt", ""), history.clock)
         return history.member(name).is_created and is_recent and history.is_unfinished((), self._is_running)
 
     def with_reruns(self, requested: RequestedServices, found: Services) -> RequestedServices:
