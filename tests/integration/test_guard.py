@@ -30,7 +30,7 @@ from stories.wire import ESP, VXLAN, captured
 
 NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
 RELEASE = os.environ.get("GUARD_RELEASE") or "5358c5bc"
-"""The commit that builds the swarm: version 1.6.0. A later one needs an Engine from 29.10 on."""
+"""The commit that builds the swarm: version 1.6.0. Its guard finds no network on Engine 29.10, so test 09afd10b there, too."""
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"

@@ -149,10 +149,14 @@ def flushed(machines: Machines, *tables: str) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("with_snat")
-def test_the_new_guard_lets_a_node_with_snat_encrypt(with_old_guard: Traffic, updated: Run, agents: Agents, figures: list[str]) -> None:
+def test_the_new_guard_lets_a_node_with_snat_encrypt(
+    machines: Machines, with_old_guard: Traffic, agents: Agents, figures: list[str]
+) -> None:
     traffic = eventually(agents.ping, lambda seen: seen.replies == PINGS or seen.cleartext > 0, 60, "all replies")
     figures.append(f"SNAT with the guard of 1.7.0: {with_old_guard}; after the update: {traffic}")
-    assert (with_old_guard.replies, with_old_guard.cleartext) == (0, 0)
+    # The old guard finds only namespaces in this folder. On other Engines, it protects nothing, and so blocks nothing.
+    was_blocking = bool(machines.shell(machines.manager, "find /run/docker/netns -maxdepth 1 -name '*-*'"))
+    assert (with_old_guard.replies, with_old_guard.cleartext) == (0 if was_blocking else PINGS, 0)
     assert traffic.esp >= 2 * PINGS
     assert traffic.cleartext == 0
 
