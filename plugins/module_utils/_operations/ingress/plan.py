@@ -294,7 +294,8 @@ def _node_problems(where: str, current: Ingress) -> list[Problem]:
 
     They are not checked while ports are suspended, because then the fastest way is to continue.
     """
-    versions = {node_name(node): _engine_version(node) for node in current.nodes if not is_stale(node)}
+    # a host that joins in this run has no version yet, and the module plans again after the join
+    versions = {node_name(node): _engine_version(node) for node in current.nodes if _engine_version(node) and not is_stale(node)}
     problems = []
     if len(set(versions.values())) > 1:
         shown = ", ".join(f"{name} {version}" for name, version in sorted(versions.items()))
