@@ -127,7 +127,9 @@ def test_a_first_run_can_end_at_any_write(scenario: Callable) -> None:
         assert "SWMTKN" not in first.output + again.output, write
         assert again.returncode == 0, f"{write}\n{again.output[-2500:]}"
         assert state == whole, write
-        if scenario in (fail_at_systemctl, fail_at_engine) and first.returncode and "/services" not in write:
+        # the task of the services has the name of their phase, and the only config is the record of their release
+        is_of_services = "/services" in write or "/configs" in write
+        if scenario in (fail_at_systemctl, fail_at_engine) and first.returncode and not is_of_services:
             assert "In the phase " in first.output, f"{write}\n{first.output[-2500:]}"
 
 
