@@ -54,7 +54,7 @@ def apply_batch(action: Any, variables: Json, batch: Batch) -> Json:
         result = finish_phase(action, run, part.task, part.task.after(run, outcome))
         results.append({name: result[name] for name in (*OF_TASK, FAULTS) if name in result})
         if result.get("failed"):
-            # nobody knows in which part a process has died
+            # a process that has died does not say in which part
             phases = dict.fromkeys(each.phase for each, _own in calls) if is_crash else [part.phase]
             return _failure(reduce(merge_results, results), " or ".join(phases))
         # a host that was not read keeps its report

@@ -40,7 +40,7 @@ def plan_with_test_packets(action: Any, variables: Mapping[str, Any]) -> Json:
     try:
         result = plan_host(action, outside, test_packets)
     finally:
-        # nobody waits for a task that has failed
+        # no host waits for a task that has failed
         remember(ready, [run.host])
     if result.get("failed"):
         return result

@@ -197,3 +197,10 @@ def test_the_role_does_not_plan_on_one_engine_and_deploy_on_another(play: Play, 
     done = play(own, {"m1": Node("manager")}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
     assert (done.returncode, bool(done.changes)) == ((2, False) if is_refused else (0, True)), done.output
     assert ("Remove docker_host" in done.text) == is_refused
+
+
+def test_a_network_that_the_run_can_replace_keeps_its_own_task(play: Play) -> None:
+    objects = {**OBJECTS, "swarm_networks": [{"name": "front", "replace": "rolling"}]}
+    done = play("site", {"m1": Node("manager")}, plans={"*": {"*": {}, "networks": CREATED, "services": CHANGED}}, **objects)
+    assert done.returncode == 0, done.output
+    assert ("m1", "networks") in done.runs

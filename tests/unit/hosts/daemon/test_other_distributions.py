@@ -62,7 +62,10 @@ def test_the_warnings_about_nftables_follow_its_unit(tmp_path, monkeypatch):
         f"ExecStart={{ path=/sbin/nft ; argv[]=/sbin/nft -f {main} ; ignore_errors=no }}\n"
         f'ExecReload={{ path=/sbin/nft ; argv[]=/sbin/nft flush ruleset; include "{main}"; ; ignore_errors=no }}\n'
     )
-    host = SimpleNamespace(read=lambda path: Path(path).read_text(), run=lambda _command: Finished(0, unit, ""))
+    host = SimpleNamespace(
+        read=lambda path: Path(path).read_text() if Path(path).is_relative_to(tmp_path) else None,
+        run=lambda _command: Finished(0, unit, ""),
+    )
     host.exists = lambda path: path.endswith("nftables.service")
     monkeypatch.setattr(read_backend, "_read_nftables", lambda _host: (("nftables.service",), False, ()))
     reload, flush, not_loaded = read_backend.firewall_hints(host)

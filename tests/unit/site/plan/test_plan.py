@@ -74,12 +74,6 @@ def test_the_ingress_network_of_a_new_swarm_is_created_once() -> None:
     assert ([each["role"] for each in new.includes], [each["role"] for each in old.includes]) == (["cluster"], ["cluster", "ingress"])
 
 
-@pytest.mark.parametrize(("action", "tasks"), [("init", "swarm"), ("update", "networks")])
-def test_only_a_new_swarm_leaves_out_the_replacement_of_networks(action: str, tasks: str) -> None:
-    found = plan_site({"m1": {"cluster": planned([(action, action)]), "networks": planned([("create", "create network front")])}})
-    assert found.includes[-1] == {"role": "networks", "tasks": tasks}
-
-
 def test_unfinished_work_is_a_change_so_that_its_role_waits_for_it() -> None:
     pending = ["service web: 1 of 2 tasks running"]
     assert changes("services", pending=pending) == [("services", "wait", "wait: service web: 1 of 2 tasks running")]
