@@ -76,6 +76,14 @@ def test_a_deploy_keeps_the_value_and_a_rollback_returns_it(app, sample, kept, a
     assert "A=" not in app.records()
 
 
+def test_a_kept_value_lasts_until_the_recorded_value_of_the_inventory_changes(app):
+    load(app, SAMPLES["3.0.0 deployed"])
+    assert_runs(app, app.deploy(), "3")
+    assert_runs(app, app.rollback(), "2")
+    app.env["TAG"] = "4"
+    assert_runs(app, app.deploy(), "4")
+
+
 @pytest.mark.parametrize("rolls_back", [True, False])
 def test_a_service_that_was_taken_for_a_user_of_a_variable_needs_no_step(app, rolls_back):
     app.services["cache"] = {"image": "cache:1"}

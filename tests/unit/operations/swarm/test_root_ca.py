@@ -72,6 +72,12 @@ def test_changes_of_other_settings_do_not_wait_for_a_rotation(managers: FakeEngi
     assert managers.get("/swarm")["RootRotationInProgress"]
 
 
+def test_a_key_without_its_certificate_is_refused(managers: FakeEngine, run_module: Runner) -> None:
+    result = run_module("cluster", managers, {"signing_ca_key": OWN["signing_ca_key"]})
+    assert (result["failed"], result["msg"]) == (True, "signing_ca_key: this key needs its certificate. Set signing_ca_cert, too.")
+    assert not managers.done
+
+
 def test_the_key_of_the_root_certificate_is_never_shown(managers: FakeEngine, run_module: Runner) -> None:
     wrong = root("other")[1]
     results = [
