@@ -4,8 +4,10 @@
 
 """What the role site checks in a play of the user. The playbook site chooses its own hosts, and checks the rest before its first task."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
+
+from ansible.errors import AnsibleUndefinedVariable
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.wording import list_names
@@ -39,14 +41,21 @@ def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str
 
 def _has_other_engine(task: Any, run: Run) -> bool:
     """Return whether `module_defaults` name another socket. They would reach some of our tasks, but neither the plan nor a batch."""
-    for defaults in task.module_defaults or ():
-        for name, options in defaults.items():
-            if name.removeprefix("group/").startswith(COLLECTION) and isinstance(options, Mapping):
-                # in a mapping, Ansible accepts `omit`
-                socket = run.own.template({"docker_host": options.get("docker_host")}).get("docker_host")
-                if socket and not str(socket).endswith("/run/docker.sock"):
-                    return True
-    return False
+    # the innermost entry of a name counts
+    entries = {name: options for defaults in task.module_defaults or () for name, options in defaults.items()}
+    ours = [options for name, options in entries.items() if name.removeprefix("group/").startswith(COLLECTION)]
+    return any(not _has_default_socket(options, run.site[host].template) for options in ours for host in run.active)
+
+
+def _has_default_socket(options: Any, template: Callable[[Any], Any]) -> bool:
+    try:
+        # in a mapping, Ansible accepts `omit`
+        rendered = template({"docker_host": options.get("docker_host")} if isinstance(options, Mapping) else options)
+    except AnsibleUndefinedVariable:
+        # the options can be those of a module that only the managers run
+        return True
+    socket = rendered.get("docker_host") if isinstance(rendered, Mapping) else None
+    return not socket or str(socket).removeprefix("unix:").lstrip("/") in ("run/docker.sock", "var/run/docker.sock")
 
 
 def _lost_tags(task: Any, run: Run) -> list[str]:

@@ -204,3 +204,34 @@ def test_a_network_that_the_run_can_replace_keeps_its_own_task(play: Play) -> No
     done = play("site", {"m1": Node("manager")}, plans={"*": {"*": {}, "networks": CREATED, "services": CHANGED}}, **objects)
     assert done.returncode == 0, done.output
     assert ("m1", "networks") in done.runs
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        "{{ {'docker_host': socket} }}",
+        {"docker_host": "{{ socket if inventory_hostname == 'w1' else omit }}"},
+        {"docker_host": "unix:///srv/other/run/docker.sock"},
+    ],
+    ids=["template", "one host", "same ending"],
+)
+def test_another_socket_is_refused_however_it_is_written(play: Play, tmp_path: Path, options: object) -> None:
+    own = play_with_role(tmp_path, module_defaults={"group/meshwork.swarm.swarm": options}, vars={"socket": "unix:///run/other.sock"})
+    done = play(own, {"m1": Node("manager"), "w1": Node()}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
+    assert (done.returncode, bool(done.changes)) == (2, False), done.output
+    assert "Remove docker_host" in done.text
+
+
+def test_the_role_can_go_without_the_socket_of_its_play(play: Play, tmp_path: Path) -> None:
+    roles = [{"role": "meshwork.swarm.site", "module_defaults": {"group/meshwork.swarm.swarm": {}}}]
+    own = play_with_role(tmp_path, module_defaults={"group/meshwork.swarm.swarm": {"docker_host": "unix:///run/other.sock"}}, roles=roles)
+    done = play(own, {"m1": Node("manager")}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
+    assert (done.returncode, bool(done.changes)) == (0, True), done.output
+    assert "other.sock" not in str(done.calls)
+
+
+def test_the_defaults_of_a_module_can_use_a_variable_that_only_the_managers_have(play: Play, tmp_path: Path) -> None:
+    options = "{{ {'timeout': 30 if inventory_hostname == 'm1' else of_managers} }}"
+    own = play_with_role(tmp_path, module_defaults={"meshwork.swarm.services": options})
+    done = play(own, {"m1": Node("manager"), "w1": Node()}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
+    assert (done.returncode, bool(done.changes)) == (0, True), done.output
