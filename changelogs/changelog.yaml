@@ -523,3 +523,317 @@ releases:
           name: prune
           namespace: null
     release_date: '2027-01-05'
+  3.0.0:
+    changes:
+      breaking_changes:
+        - A deploy fails for a default pin on several replicas. Set ``pinned`` to
+          true, or declare the data shared. It also fails while several database servers
+          run on one volume.
+        - A new nameserver of a service is refused if the subnet of the ingress network,
+          or of another of its overlay networks, hides it. Give that network another
+          subnet.
+        - A new password or a new major version of PostgreSQL is refused for a standalone
+          container, as for a service. The same labels accept it.
+        - A service with local data gets its pin unless a constraint names its node,
+          also if only one node has a label or a role. Moving this label no longer
+          moves the service. Use ``move_volume``, or set ``pinned`` to false.
+        - A value of ``keep_env`` lasts until the value in the inventory changes.
+          This applies from the first release that version 3.0.0 deploys. Each run
+          lists the values that it keeps.
+        - A writable anonymous volume is refused in a new service, and so is each
+          update that drops one. Give the volume a name, or name its path in the label
+          ``meshwork.swarm.disposable``. Folders for temporary files, caches and logs
+          need nothing.
+        - An entry of ``swarm_services`` that contradicts a stack of the same inventory
+          is refused, since each run applied one and undid the other. Move its options
+          into the Compose file.
+        - An entry of the label ``meshwork.swarm.abandon`` counts only in the run
+          that adds it. To use it again, add a comma and the date. For a database
+          without a volume, use ``meshwork.swarm.disposable``.
+        - An overlay network with an IPv6 subnet is also refused on Engines after
+          29. Remove the subnet.
+        - An upgrade or a join with Engine 29.8 or newer is refused if ``docker_gwbridge``
+          binds its ports to a loopback address, because the routing mesh would answer
+          only there. Set ``com.docker.network.bridge.host_binding_ipv4`` to 0.0.0.0
+          in ``driver_opts`` of ``swarm_gwbridge``.
+        - Docker ignores ``attachable``, ``internal`` and ``enable_ipv6`` under ``driver_opts``
+          of a network, so they are refused there. Write them beside ``driver_opts``,
+          or remove them to keep the network as it is.
+        - 'Logs in ``/var/log`` and folders such as ``conf.d`` pin no service, and
+          do not keep it on a drained node. To keep the pin of a log server, set ``pinned:
+          true``.'
+        - Replicas that would split a writable folder of the host between nodes are
+          refused, as for a volume. Mount the folder read-only, set ``pinned``, or
+          name it in the label ``meshwork.swarm.shared``. ``validate`` sees no host,
+          so it needs this label also for a mounted share.
+        - 'The ``group_vars`` and ``host_vars`` beside a playbook count as variables
+          of its plays, so their deleted lines remove nothing unasked. Move them beside
+          the inventory, or set ``exact: true`` or ``prune_settings: true``.'
+        - The controller needs Python 3.15 and ansible-core 2.22. Upgrade both before
+          the collection. The hosts still need only Python 3.9.
+        - The first deploy and ``validate`` refuse ``start-first`` with a writable
+          volume, which only the first release did. Use ``stop-first``, or the label
+          ``meshwork.swarm.concurrent``.
+        - The playbooks ``stack`` and ``service`` fail if they deploy nothing and
+          the registry does not say whether a tag has moved. Add a private registry
+          to ``swarm_registries``. Images that only the nodes have are not affected.
+        - The playbooks ``stack`` and ``service``, and ``force``, deploy the newest
+          build of a tag to each service but a recognized database. Local data no
+          longer holds a build back. To keep the build of another service, write its
+          digest in ``image``.
+        - With ``firewall-backend`` nftables, a port of the routing mesh that equals
+          its target is refused on each Engine, because 29.10.2 still rejects it.
+          Use two different ports, or host mode.
+        - '``swarm_prune_follows`` does not count in a run that certainly lacks the
+          role ``prune``. A role with ``exclusive`` then refuses, and ``site`` judges
+          its checks and backups itself. End the last play of the same command with
+          this role.'
+        - backup - the vault password must open the vault of the inventory or the
+          last archive. Without both, a typed one is asked for twice. For a separate
+          password, give it an ID with ``--vault-id``, and set ``vault_encrypt_identity``.
+          After a change, rekey the last archive.
+        - backup - with autolock, ``swarm_unlock_key`` must have the current key,
+          also with three managers. Save it there.
+        - backup, adopt - a run with several vault passwords is refused, where it
+          used the first one. Set ``vault_encrypt_identity`` in ``ansible.cfg``.
+        - 'edge - a route whose name no certificate has answers over plain HTTP by
+          default. To keep its redirect, set ``edge_redirect_to_https: true``, which
+          redirects every name, or add the name to a certificate before you run ``edge``.'
+        - engine, nodes - an undefined ``engine_daemon`` or ``swarm_labels`` removes
+          no key, and those that stay count as drift. To remove the last key, write
+          ``{}``.
+        - firewall - if a flush removes a limit that another program had in ``DOCKER-USER``,
+          the guard keeps this port closed, and the run fails. Load the rule again,
+          or run ``systemctl kill --signal HUP meshwork-swarm-guard`` on the host
+          to open the port.
+        - firewall - the guard also restores a rule of Docker that you delete, and
+          the policy ``DROP`` of ``FORWARD`` that a flush has reset. To close a port,
+          add a rule to ``DOCKER-USER``. To keep the policy ``ACCEPT``, set it once
+          more after the flush, or set ``ip-forward-no-drop`` in ``engine_daemon``.
+        - nodes - a drain through ``swarm_availability`` is refused if it stops all
+          tasks of a service, such as a pinned one. Add ``-e swarm_allow_interruption=true``
+          to the run that drains the node. The module ``nodes`` does not ask.
+        - prune - the role fails if it must keep an object, for example with ``--tags``
+          or ``--limit``. Run the whole playbook, or skip the role.
+        - restore - the manager that made the backup is refused without ``restore_replace``.
+          Before, the run restored nothing, demoted the other managers, and reported
+          success. With ``restore_replace``, or ``replace`` of the module, each run
+          restores the archive.
+        - 'site - a check or a backup of an unknown service fails the run at its end,
+          whichever plays follow. If a later play deploys the service, end the last
+          play with the role ``prune``, and set ``swarm_prune_follows: true``. That
+          role then judges them, and sends the checks.'
+        - 'site - it sends the checks of the inventory in each run, and fails at its
+          end for one that fails or cannot be sent. ``stack``, ``service`` and the
+          roles also fail if no node can send a check of their own services. Correct
+          or remove the check. Write ``replicas: 0`` for a checked service that must
+          stay stopped.'
+        - site, volume_backups - they fail while the last run of a backup has failed.
+          Correct the cause, and run ``backup_volume``.
+        - stacks - a deploy that would remove all services of a stack is refused without
+          ``prune``. So is a relative Compose file that exists both in the current
+          directory and beside the inventory. Give its full path.
+        - 'stacks - a service without ``replicas`` in its Compose file keeps its number
+          of replicas. To set it to 1 with each deploy, or to start it after ``replicas:
+          0``, write ``replicas: 1``.'
+      bugfixes:
+        - A file such as ``host_vars/nod2.yml``, whose name misses that of a host
+          or group by a letter, counts as skipped.
+        - A new secret and the recreation of a network pass the rule for data with
+          the tasks and the storage, as a deploy does.
+        - A run shows the first 100 problems of an entry, and the number of the others.
+          A long entry of a label is cut.
+        - A service leaves its stack without a question if other services keep all
+          its data. No message advises ``prune`` for a single removal.
+        - A service that is in both ``pinned`` and ``unpinned`` of its stack is refused.
+        - A tmpfs or an anonymous volume inside of a volume counts as hiding its files.
+          The volume of a container can get another path.
+        - An nginx in front of the files of another service can use ``start-first``
+          without a label.
+        - An update that would stop a task for an image of a registry that Docker
+          does not trust is refused. Run ``site --tags engine`` first.
+        - An update, a scale-up, a restart, a rollback, a new secret or config and
+          the replacement of a network are refused if the registry has deleted the
+          build and a suitable node has never run it. A drain that moves such a task
+          needs ``swarm_allow_interruption``.
+        - If Ansible skipped a file of the inventory, such as a link without a target,
+          a run removed settings, objects of stacks, labels and keys of ``daemon.json``.
+          It now removes nothing for a missing line, and fails if something stays.
+        - Messages about ``keep_env`` show a value only if it is part of an image
+          or a number of replicas.
+        - Only the credentials that a database reads count, so ``MYSQL_USER`` can
+          become ``MARIADB_USER``. A new ``MARIADB_ROOT_PASSWORD_HASH`` is refused.
+        - The folder of a config server of MongoDB is ``/data/configdb``.
+        - The line ``[ERROR]`` of a failure no longer says "See below", where the
+          problems were above it.
+        - The members of a cluster with a volume each are not gathered on one node,
+          and their refusal names ``meshwork.swarm.concurrent``.
+        - The password file of a database counts as a new password if it comes from
+          another path of the host or another volume.
+        - The return to the last release that worked needs no label if the failed
+          release has added or moved a mount.
+        - The step of a first pin says if it can replace a task that has older credentials
+          of its registry.
+        - '``site``, the roles and ``restart`` no longer keep a build that has failed.
+          They use the last one that worked. ``site`` and the roles use the newest
+          one if none has.'
+        - adopt - the first ``site`` removed the keys of ``daemon.json`` that earlier
+          runs had set, and restarted Docker. The inventory now has them, ``host_sysctls``
+          and ``host_prune_days``. ``NOT-ADOPTED.md`` also names the edge, limits,
+          backups and floating addresses.
+        - cluster, restore - the original volume of a service, if it is empty, no
+          longer blocks the join of its host, or stops the service.
+        - containers - a container that crashed before a run, and that the run does
+          not change, no longer stops the later work. The run fails at its end.
+        - containers - a second database server on the files of a running one is refused,
+          as after a change of the container's name. The playbooks and roles also
+          refuse it in a service, whoever has started the container.
+        - doctor - Judge hosts without a nameserver correctly on Engine 29.10, and
+          report F55 for a port that a container holds.
+        - edge - ``edge_trusted_proxies`` can have more than 57 entries.
+        - edge - by default, a name that no certificate has is no longer redirected
+          to HTTPS, where its clients got a certificate error. The list of routes
+          names it.
+        - engine - a stopped Docker whose unit has variables gets no limit of its
+          logs, since they can choose a driver that refuses it.
+        - firewall - Find a stale rule for a port of the routing mesh on Engine 29.10,
+          and name the option that binds the routing mesh to loopback.
+        - firewall, doctor - the rules of Docker in a table that iptables cannot list
+          no longer count as missing. The run names the table, and neither makes nor
+          advises a restart of Docker for them.
+        - ingress_network - The bypass adds no table of nftables from Engine 29.8
+          on.
+        - nodes - a label that another program has changed no longer goes with its
+          line, as for the keys of ``daemon.json``.
+        - prune - a ``rescue`` without a call of the collection turned the role off,
+          and so did ``-e services_list``, which is now refused.
+        - restore - ``restore_replace`` replaces the state on the manager that made
+          the backup, too. A repeated restore is known by its record.
+        - restore - the playbook no longer advises ``reset`` for an archive that does
+          not open.
+        - rollback - it no longer returns to the first release of a service if that
+          one never ran.
+        - scale - the playbook no longer waits for a failing service whose number
+          of replicas stays.
+        - services, stacks - a job that swarm-cronjob has started is no drift, and
+          a run without a change does not stop it.
+        - services, stacks - a retry completes an update that Docker paused because
+          it could not pull the image. Before, the old tasks stayed, also with exit
+          code 0.
+        - 'services, stacks - a return to the last release that worked needs no consent:
+          not to the downtime of a change of its ports, not to the removal of its
+          settings by a role, and not to that of a service which the failed release
+          has added.'
+        - services, stacks - a run no longer waits until its timeout for a service
+          that it does not change, and that failed or had no node before. It still
+          waits if it starts a database on a network of this service. ``site`` completes
+          and verifies its own work, and then fails with the name of this service.
+          ``stack``, ``service``, ``restart`` and ``rollback`` succeed if they change
+          other services, unless the release of this one has never worked.
+        - services, stacks - a service that waits for a node which the inventory drains
+          is no longer a failure or drift.
+        - site - ``--check`` accepts a check or a backup of a service that an earlier
+          play would deploy.
+        - site - a deploy no longer blames its release for the dead port of another
+          service whose own release had failed earlier.
+        - site - a host can join in the run that replaces the ingress network, so
+          a first run that ended before this step can be repeated.
+        - site - a run that fails for a fault ends with ``Not complete``, and no longer
+          with ``Applied the plan``.
+        - site - an import of the playbook with the tag ``never`` changes nothing
+          unless a tag selects it.
+        - site - the last line names each service without an entry, and the deleted
+          last entry of a team counts as drift.
+        - site - the plan refuses ``swarm_signing_ca_key`` without its certificate.
+        - site - whether Traefik reaches a service is judged once, from the state
+          after the services and the stacks.
+        - stacks - a deploy removed the services that another inventory had added
+          to the stack with ``prune`` set to ``false``.
+        - stacks - the refusal to take over a service names the variables, labels
+          and values that it would lose.
+        - verify - Repeat a failed test at least once, and advise no restart of Docker
+          for a port that other nodes reach.
+        - volume_backups - a snapshot of a busy SQLite database was corrupt. A backup
+          without ``pause`` now saves a consistent copy at the path of each database,
+          which needs room in ``/var/lib/meshwork-swarm``. It fails if a database
+          changes and cannot be copied.
+      major_changes:
+        - The role ``site`` does in a play of your own what the playbook does, with
+          one plan, the lock, the tags, the approved plan and the result. The playbook
+          is a play with this role, so the names of its tasks begin with ``meshwork.swarm.site``.
+        - firewall - the guard restores the rules of Docker within 5 s after a reload
+          or flush of the firewall. Published ports answer and containers reach the
+          outside without a run, and without a restart of Docker.
+      minor_changes:
+        - A database that keeps its build is a line of the result, and no warning.
+        - A schedule of a job in the syntax of cron is one problem, with the calendar
+          event to write in its place.
+        - Docker Engine 29.10 is tested. From Engine 29.8 on, a new ``target_port``
+          is a rolling update, and needs no consent.
+        - The drift gate and the pipelines of the manual also fail for a service or
+          a stack that is in no file.
+        - The playbook ``status`` shows the tags that have moved, and the builds that
+          their registry has deleted.
+        - The progress of an update, and the message after its timeout, count the
+          old tasks that still run.
+        - The services of a stack that run several builds of one tag are no longer
+          refused.
+        - With ``display_included_hosts = false`` in the ``ansible.cfg`` of Get started,
+          a release prints 12 lines beside its progress and the recap.
+        - backup, readdress, recover, restore - their variable names of 1.x, such
+          as ``restore_host``, are reported only as extra variables, like any other
+          unknown name. In an inventory or a play, they are the user's own.
+        - doctor - F106 names a forwarding entry that is not permanent before it expires,
+          and F119 the overlay network that hides a nameserver.
+        - engine - From Engine 29.9.1 on, a bridge of Docker in another zone of firewalld
+          stops no run.
+        - engine - the first ``site`` on an existing node limits its logs from the
+          next start of Docker, unless others have keys in ``daemon.json``.
+        - firewall - From Engine 29.9.3 on, the start of firewalld restarts Docker
+          only if its rules stay lost.
+        - restore - the playbook first opens the archive, and prints its date, nodes,
+          services and secrets. ``--check`` without ``restore_node`` does only this.
+          The manifest of a new archive has the names of the services and secrets.
+        - rollback - it takes the lock from ``site`` or a deploy that has waited 10
+          s for services. That run fails, and starts no further step.
+        - services - ``image`` in the result has the digest that the run has chosen,
+          as it had only in the next run.
+        - services, stacks - a failed release counts as one that has worked once it
+          is a day old, unless tasks from before it still run. From then on, ``site``
+          keeps its build, and a return to the earlier release needs the same consent
+          as any other change. While its tasks do not run, each deploy of it still
+          fails.
+        - site - neighboring phases share a module run, so a first run needs four
+          on a worker and six on the manager. The Engine, the kernel and the firewall
+          are one task, and an error names its phase.
+        - site, stack, service, restart, rollback - the last lines of a failed run
+          list the steps that it has applied.
+      release_summary: A release always arrives, no guard blocks the way back, and
+        a flush of the firewall breaks nothing. The role ``site`` does in a play of
+        your own what the playbook does. docs/upgrading.md is the way from 2.0 and
+        from 1.x to this version.
+    fragments:
+      - backups.yml
+      - bad-day.yml
+      - builds.yml
+      - checks.yml
+      - controller.yml
+      - data-rule.yml
+      - engine.yml
+      - first-run.yml
+      - former-names.yml
+      - guard.yml
+      - old-failures.yml
+      - output.yml
+      - removals.yml
+      - review-hosts.yml
+      - review-services.yml
+      - role-site.yml
+      - summary.yml
+    objects:
+      role:
+        - description: Make the hosts, the swarm and its services match their variables,
+            with one plan.
+          name: site
+          namespace: null
+    release_date: '2027-01-08'
