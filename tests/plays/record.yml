@@ -1,5 +1,5 @@
 # yamllint disable-file
-# What the plays did with commit 09afd10b. `make record-plays` writes this file; never edit it.
+# What the plays did with commit 0105b9ed. `make record-plays` writes this file; never edit it.
 ---
 site-new:
   node1 /etc/docker/daemon.json: &id001 [mode=600, '{', '"log-opts": {', '"max-size": "20m",', '"max-file": "5"', '},', '"max-concurrent-downloads": 4', '}']
@@ -205,9 +205,9 @@ site-new:
   - UPDATE
   - '- Labels.io.meshwork.swarm.set-up=true'
   - UPDATE
-  - Labels.io.meshwork.swarm.labels=["zone"]
+  - 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - Labels.zone=a
-  node1 Engine nodes node2: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels=["zone"]', Labels.zone=a, Role=worker]
+  node1 Engine nodes node2: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=a, Role=worker]
   node1 Engine secrets key: &id063 [CREATE, Data=first-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key]
   node1 Engine services retired:
   - CREATE
@@ -483,7 +483,7 @@ site-exclusive:
   - REMOVE
   node1 Engine configs meshwork.swarm.release.HEX.2: &id039
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
@@ -516,7 +516,7 @@ site-exclusive:
   node1 Engine nodes node2: [UPDATE, Labels.zone=b]
   node1 Engine secrets key-2: &id017 [CREATE, Data=second-password, Labels.io.meshwork.swarm.digest=SALTED, Labels.io.meshwork.swarm.name=key, Labels.io.meshwork.swarm.owned=true, Name=key-2]
   node1 Engine services retired: [REMOVE]
-  node1 Engine services shop_api: &id018 [UPDATE, 'Labels.com.docker.stack.image=api:2', 'TaskTemplate.ContainerSpec.Image=api:2@sha256:HEX', TaskTemplate.ForceUpdate=0]
+  node1 Engine services shop_api: &id018 [UPDATE, 'Labels.com.docker.stack.image=api:2', Mode.Replicated.Replicas=1, 'TaskTemplate.ContainerSpec.Image=api:2@sha256:HEX', TaskTemplate.ForceUpdate=0]
   node1 Engine services tick: &id019
   - CREATE
   - EndpointSpec.Mode=vip
@@ -631,7 +631,7 @@ site-limit:
   - REMOVE
   node1 Engine configs meshwork.swarm.release.HEX.2: &id034
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
@@ -762,7 +762,7 @@ tag-host:
   run: [exit code 0, node1 changed]
 tag-images:
   node1 Engine images: [CREATE, query.fromImage=web, query.tag=2, CREATE, query.fromImage=api, query.tag=2]
-  node2 Engine images: [CREATE, query.fromImage=web, query.tag=2, CREATE, query.fromImage=api, query.tag=2]
+  node2 Engine images: [CREATE, query.fromImage=api, query.tag=2, CREATE, query.fromImage=web, query.tag=2]
   run: [exit code 0, node1 changed, node2 changed]
 tag-ingress:
   node1 Engine networks ID: [REMOVE]
@@ -826,7 +826,7 @@ tag-stacks:
   node1 Engine configs meshwork.swarm.release.HEX.1: [REMOVE]
   node1 Engine configs meshwork.swarm.release.HEX.2: &id029
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
@@ -948,25 +948,25 @@ rollback:
   node1 Engine configs meshwork.swarm.release.HEX.1: [REMOVE]
   node1 Engine configs meshwork.swarm.release.HEX.2:
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
   - REMOVE
   node1 Engine configs meshwork.swarm.release.HEX.3:
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": true, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "TIME", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": true, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "TIME", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.3
   node1 Engine services shop_api:
   - UPDATE
   - Labels.com.docker.stack.image=api:2
+  - Mode.Replicated.Replicas=1
   - TaskTemplate.ContainerSpec.Image=api:2@sha256:HEX
   - TaskTemplate.ForceUpdate=0
   - UPDATE
   - Labels.com.docker.stack.image=api:1@sha256:HEX
-  - Mode.Replicated.Replicas=1
   - TaskTemplate.ContainerSpec.Image=api:1@sha256:HEX
   - TaskTemplate.ContainerSpec.Isolation=default
   - TaskTemplate.Runtime=container
@@ -1204,7 +1204,6 @@ roles-limit:
   node1 Engine services web: *id028
   node1 Engine swarm: *id020
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node1 facts: *id042
   node1 rules: [ipset add meshwork-swarm-4 10.97.0.13]
   node2 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node2 /etc/meshwork-swarm/firewall/rules.nft: *id044
@@ -1215,9 +1214,8 @@ roles-limit:
   node2 Engine containers agent: *id022
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node2 facts: *id042
   node2 rules: ['- nft 10.97.0.11 10.97.0.12', nft 10.97.0.11 10.97.0.12 10.97.0.13]
-  run: [exit code 0, node1 changed, node2 changed]
+  run: [exit code 2, node1 changed, node1 failed, node2 changed]
 role-exclusive:
   node1 /etc/meshwork-swarm/jobs/tick.json: *id009
   node1 /etc/systemd/system/meshwork-job-tick.service: *id010
@@ -1384,7 +1382,7 @@ entry-points-by-host:
   - REMOVE
   node1 Engine configs meshwork.swarm.release.HEX.2:
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
@@ -1694,7 +1692,7 @@ modules-new:
   - nft != "lo" tcp 8080 drop "published"
   run: [exit code 0]
 modules-converged:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id082 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id081 ['- net.ipv4.neigh.default.gc_thresh1 = 8192', '- net.ipv4.neigh.default.gc_thresh2 = 49152', '- net.ipv4.neigh.default.gc_thresh3 = 65536']
   node1 Engine networks front: [CONNECT, Container=<agent>]
   node1 attachments_result: &id067
   - changed=true
@@ -1705,7 +1703,7 @@ modules-converged:
   - attachments.0.address=10.20.1.2
   - steps.0.action=connect
   - steps.0.item=agent on front
-  node1 backup_result: &id068
+  node1 backup_result: &id082
   - changed=false
   - failed=true
   - path=/root/swarm.tar.gz
@@ -1725,7 +1723,9 @@ modules-converged:
   - manifest.nodes.1.role=worker
   - manifest.nodes.1.address=10.97.0.12
   - manifest.availability=
-  node1 cluster_info_result: &id069
+  - manifest.services=["retired", "shop_api", "web"]
+  - manifest.secrets=["key"]
+  node1 cluster_info_result: &id068
   - changed=false
   - failed=false
   - membership.state=active
@@ -1788,7 +1788,7 @@ modules-converged:
   - containers.0.logging.options.max-file=3
   - containers.0.running=true
   node1 daemon_config_result: &id085 [changed=false, failed=false, installed=true, running=true, enabled=true, member=true, saved_availability=, saved_node_id=, rolled_back=false]
-  node1 firewall_result: &id078
+  node1 firewall_result: &id077
   - changed=false
   - failed=false
   - backend=iptables
@@ -1819,7 +1819,7 @@ modules-converged:
   - reloads_firewalld=false
   - starts_firewalld=false
   - confirmation_pending=false
-  node1 gwbridge_result: &id070
+  node1 gwbridge_result: &id069
   - changed=false
   - failed=true
   - gwbridge.name=docker_gwbridge
@@ -1863,7 +1863,7 @@ modules-converged:
   - files=["/etc/modules-load.d/meshwork-swarm.conf", "/etc/sysctl.d/99-zz-meshwork-swarm.conf"]
   - steps.0.action=write
   - steps.0.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: &id071
+  node1 ingress_network_result: &id070
   - changed=false
   - failed=false
   - ingress.name=ingress
@@ -1917,7 +1917,7 @@ modules-converged:
   - nodes.0.role=manager
   - nodes.0.availability=active
   - nodes.0.labels.zone=a
-  - nodes.0.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.0.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.0.address=10.97.0.11
   - nodes.0.state=ready
   - nodes.0.leader=true
@@ -1928,7 +1928,7 @@ modules-converged:
   - nodes.1.role=worker
   - nodes.1.availability=active
   - nodes.1.labels.zone=a
-  - nodes.1.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.1.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.1.address=10.97.0.12
   - nodes.1.state=ready
   - nodes.1.leader=false
@@ -1999,7 +1999,7 @@ modules-exclusive:
   node1 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node1 /etc/meshwork-swarm/firewall/rules.v4: *id036
   node1 /etc/meshwork-swarm/firewall/rules.v6: *id037
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id072
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: &id071
   - '- net.ipv4.neigh.default.gc_thresh1 = 8192'
   - '- net.ipv4.neigh.default.gc_thresh2 = 49152'
   - '- net.ipv4.neigh.default.gc_thresh3 = 65536'
@@ -2016,7 +2016,7 @@ modules-exclusive:
   - REMOVE
   node1 Engine configs meshwork.swarm.release.HEX.2:
   - CREATE
-  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
+  - 'Data={"format_version": 2, "is_open": false, "is_rolled_back": false, "services": {"shop_api": {"after": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "attempt": null, "before": {"fingerprints": ["HEX"], "places": {}, "used": [], "values": {}}, "is_closed": false, "is_created": false, "patch": {"Labels": {"com.docker.stack.image": "api:1"}, "TaskTemplate": {"ContainerSpec": {"Image": "api:1@sha256:HEX", "Isolation": "default"}, "Resources": null, "Runtime": "container"}}}}, "stack": "shop", "time": "", "unverified": {}, "values_before": {}}'
   - Labels.com.docker.stack.namespace=shop
   - Labels.io.meshwork.swarm.release=stack shop
   - Name=meshwork.swarm.release.HEX.2
@@ -2069,9 +2069,30 @@ modules-exclusive:
   node1 Engine swarm: *id020
   node1 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
   node1 attachments_result: *id067
-  node1 backup_result: *id068
-  node1 cluster_info_result: *id069
-  node1 cluster_result: &id077
+  node1 backup_result:
+  - changed=false
+  - failed=true
+  - path=/root/swarm.tar.gz
+  - manifest.cluster_id=ID
+  - manifest.node_id=<node1>
+  - manifest.hostname=node1
+  - manifest.node_addr=10.97.0.11
+  - manifest.engine_version=26.1.5
+  - manifest.autolock=false
+  - manifest.created=TIME
+  - manifest.nodes.0.id=<node1>
+  - manifest.nodes.0.hostname=node1
+  - manifest.nodes.0.role=manager
+  - manifest.nodes.0.address=10.97.0.11
+  - manifest.nodes.1.id=<node2>
+  - manifest.nodes.1.hostname=node2
+  - manifest.nodes.1.role=worker
+  - manifest.nodes.1.address=10.97.0.12
+  - manifest.availability=
+  - manifest.services=["shop_api", "tick", "web"]
+  - manifest.secrets=["key-2"]
+  node1 cluster_info_result: *id068
+  node1 cluster_result: &id076
   - changed=true
   - failed=false
   - cluster.data_path_port=4789
@@ -2103,7 +2124,7 @@ modules-exclusive:
   - steps.0.action=update
   - steps.0.item=swarm
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id073
+  node1 containers_result: &id072
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2120,7 +2141,7 @@ modules-exclusive:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: &id074
+  node1 daemon_config_result: &id073
   - changed=true
   - failed=false
   - installed=true
@@ -2171,8 +2192,8 @@ modules-exclusive:
   - steps.1.item=IPv6
   - steps.2.action=boot
   - steps.2.item=meshwork-swarm-firewall.service
-  node1 gwbridge_result: *id070
-  node1 host_result: &id075
+  node1 gwbridge_result: *id069
+  node1 host_result: &id074
   - changed=true
   - failed=false
   - features.0.name=veth
@@ -2207,7 +2228,7 @@ modules-exclusive:
   - steps.0.item=kernel parameters
   - steps.1.action=write
   - steps.1.item=/etc/sysctl.d/99-zz-meshwork-swarm.conf
-  node1 ingress_network_result: *id071
+  node1 ingress_network_result: *id070
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2253,7 +2274,7 @@ modules-exclusive:
   - nodes.0.role=manager
   - nodes.0.availability=active
   - nodes.0.labels.zone=a
-  - nodes.0.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.0.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.0.address=10.97.0.11
   - nodes.0.state=ready
   - nodes.0.leader=true
@@ -2264,7 +2285,7 @@ modules-exclusive:
   - nodes.1.role=worker
   - nodes.1.availability=active
   - nodes.1.labels.zone=b
-  - nodes.1.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.1.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.1.address=10.97.0.12
   - nodes.1.state=ready
   - nodes.1.leader=false
@@ -2274,7 +2295,7 @@ modules-exclusive:
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
   node1 rules: *id040
-  node1 secrets_result: &id079
+  node1 secrets_result: &id078
   - changed=true
   - failed=false
   - secrets.0.name=key
@@ -2292,7 +2313,7 @@ modules-exclusive:
   - services.0.name=web
   - services.0.mode=replicated
   - services.0.replicas=1
-  - services.0.image=web:2
+  - services.0.image=web:2@sha256:HEX
   - services.0.read_only=false
   - services.0.stop_grace_period=10s
   - services.0.secrets.0.source=key
@@ -2329,7 +2350,7 @@ modules-exclusive:
   - services.1.mode=replicated-job
   - services.1.total_completions=0
   - services.1.max_concurrent=1
-  - services.1.image=web:2
+  - services.1.image=web:2@sha256:HEX
   - services.1.read_only=false
   - services.1.stop_grace_period=10s
   - services.1.healthcheck.disable=true
@@ -2354,7 +2375,7 @@ modules-exclusive:
   - steps.3.action=remove
   - steps.3.item=secret key
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: &id076
+  node1 volumes_result: &id075
   - changed=true
   - failed=false
   - volumes.0.name=data
@@ -2365,14 +2386,14 @@ modules-exclusive:
   - steps.0.item=volume cache
   node2 /etc/docker/daemon.json: ['- "max-concurrent-downloads": 4', '"max-concurrent-downloads": 6']
   node2 /etc/meshwork-swarm/firewall/rules.nft: *id041
-  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id072
+  node2 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id071
   node2 /proc/sys/net/netfilter/nf_conntrack_max: ['- 131072', '262144']
   node2 /var/log/units: [reload docker.service]
   node2 Engine containers agent: *id008
   node2 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node2 Engine volumes cache: [CREATE, Labels.io.meshwork.swarm.owned=true, Name=cache]
-  node2 containers_result: *id073
-  node2 daemon_config_result: *id074
+  node2 containers_result: *id072
+  node2 daemon_config_result: *id073
   node2 firewall_result:
   - changed=true
   - failed=false
@@ -2404,9 +2425,9 @@ modules-exclusive:
   - steps.0.item=inet meshwork_swarm
   - steps.1.action=boot
   - steps.1.item=meshwork-swarm-nftables.service
-  node2 gwbridge_result: *id070
-  node2 host_result: *id075
-  node2 membership_result: &id081
+  node2 gwbridge_result: *id069
+  node2 host_result: *id074
+  node2 membership_result: &id080
   - changed=false
   - failed=false
   - membership.state=active
@@ -2424,7 +2445,7 @@ modules-exclusive:
   - membership.managers=["10.97.0.11:2377"]
   - membership.restart_needed=false
   node2 rules: *id043
-  node2 volumes_result: *id076
+  node2 volumes_result: *id075
   run: [exit code 0, node1 changed, node2 changed]
 modules-check:
   node1 attachments_result:
@@ -2459,10 +2480,12 @@ modules-check:
   - manifest.nodes.2.role=worker
   - manifest.nodes.2.address=10.97.0.13
   - manifest.availability=
-  node1 cluster_info_result: *id069
-  node1 cluster_result: *id077
+  - manifest.services=["retired", "shop_api", "web"]
+  - manifest.secrets=["key"]
+  node1 cluster_info_result: *id068
+  node1 cluster_result: *id076
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
-  node1 containers_result: &id080
+  node1 containers_result: &id079
   - changed=true
   - failed=false
   - containers.0.name=agent
@@ -2476,11 +2499,11 @@ modules-check:
   - steps.0.item=agent:2
   - steps.1.action=replace
   - steps.1.item=container agent
-  node1 daemon_config_result: *id074
-  node1 firewall_result: *id078
-  node1 gwbridge_result: *id070
-  node1 host_result: *id075
-  node1 ingress_network_result: *id071
+  node1 daemon_config_result: *id073
+  node1 firewall_result: *id077
+  node1 gwbridge_result: *id069
+  node1 host_result: *id074
+  node1 ingress_network_result: *id070
   node1 networks_result:
   - changed=true
   - failed=false
@@ -2522,7 +2545,7 @@ modules-check:
   - nodes.0.role=manager
   - nodes.0.availability=active
   - nodes.0.labels.zone=a
-  - nodes.0.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.0.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.0.address=10.97.0.11
   - nodes.0.state=ready
   - nodes.0.leader=true
@@ -2533,7 +2556,7 @@ modules-check:
   - nodes.1.role=worker
   - nodes.1.availability=active
   - nodes.1.labels.zone=b
-  - nodes.1.labels.io.meshwork.swarm.labels=["zone"]
+  - 'nodes.1.labels.io.meshwork.swarm.labels={"zone": "HEX"}'
   - nodes.1.address=10.97.0.12
   - nodes.1.state=ready
   - nodes.1.leader=false
@@ -2551,14 +2574,14 @@ modules-check:
   - steps.0.action=update
   - steps.0.item=node2
   node1 restore_result: [changed=false, failed=true]
-  node1 secrets_result: *id079
+  node1 secrets_result: *id078
   node1 services_result:
   - changed=true
   - failed=false
   - services.0.name=web
   - services.0.mode=replicated
   - services.0.replicas=1
-  - services.0.image=web:2
+  - services.0.image=web:2@sha256:HEX
   - services.0.read_only=false
   - services.0.stop_grace_period=10s
   - services.0.secrets.0.source=key
@@ -2591,7 +2614,7 @@ modules-check:
   - services.1.mode=replicated-job
   - services.1.total_completions=0
   - services.1.max_concurrent=1
-  - services.1.image=web:2
+  - services.1.image=web:2@sha256:HEX
   - services.1.read_only=false
   - services.1.stop_grace_period=10s
   - services.1.healthcheck.disable=true
@@ -2608,9 +2631,9 @@ modules-check:
   - steps.1.action=create
   - steps.1.item=service tick
   node1 stacks_result: [changed=true, failed=false, steps.0.action=update, steps.0.item=service shop_api]
-  node1 volumes_result: *id076
-  node2 containers_result: *id080
-  node2 daemon_config_result: *id074
+  node1 volumes_result: *id075
+  node2 containers_result: *id079
+  node2 daemon_config_result: *id073
   node2 firewall_result:
   - changed=false
   - failed=false
@@ -2638,25 +2661,25 @@ modules-check:
   - reloads_firewalld=false
   - starts_firewalld=false
   - confirmation_pending=false
-  node2 gwbridge_result: *id070
-  node2 host_result: *id075
-  node2 membership_result: *id081
-  node2 volumes_result: *id076
+  node2 gwbridge_result: *id069
+  node2 host_result: *id074
+  node2 membership_result: *id080
+  node2 volumes_result: *id075
   run: [exit code 0, node1 changed, node2 changed]
 modules-serial:
-  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id082
+  node1 /etc/sysctl.d/99-zz-meshwork-swarm.conf: *id081
   node1 Engine networks front: [CONNECT, Container=<agent>]
   node1 attachments_result: *id067
-  node1 backup_result: *id068
-  node1 cluster_info_result: *id069
+  node1 backup_result: *id082
+  node1 cluster_info_result: *id068
   node1 cluster_result: *id083
   node1 configs_result: [changed=false, failed=false, configs.0.name=page, configs.0.object=page]
   node1 containers_result: *id084
   node1 daemon_config_result: *id085
-  node1 firewall_result: *id078
-  node1 gwbridge_result: *id070
+  node1 firewall_result: *id077
+  node1 gwbridge_result: *id069
   node1 host_result: *id086
-  node1 ingress_network_result: *id071
+  node1 ingress_network_result: *id070
   node1 networks_result: *id087
   node1 nodes_result: *id088
   node1 restore_result: [changed=false, failed=true]
@@ -2786,8 +2809,8 @@ manual-import:
   node1 Engine containers agent: *id008
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks web-cache: *id016
-  node1 Engine nodes node1: [UPDATE, Labels.zone=b]
-  node1 Engine nodes node2: [UPDATE, Labels.zone=b]
+  node1 Engine nodes node1: [UPDATE, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=b]
+  node1 Engine nodes node2: [UPDATE, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=b]
   node1 Engine secrets key-2: *id017
   node1 Engine services shop_api: *id018
   node1 Engine services tick: *id047
@@ -3725,8 +3748,8 @@ molecule-ha:
   node1 Engine containers agent: *id022
   node1 Engine images: [CREATE, query.fromImage=agent, query.tag=2]
   node1 Engine networks web-cache: *id016
-  node1 Engine nodes node1: [UPDATE, Labels.zone=b]
-  node1 Engine nodes node2: [UPDATE, Labels.zone=b, Role=manager]
+  node1 Engine nodes node1: [UPDATE, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=b]
+  node1 Engine nodes node2: [UPDATE, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=b, Role=manager]
   node1 Engine nodes node3: [UPDATE, Availability=drain, Role=worker, REMOVE, query.force=True]
   node1 Engine secrets key-2: *id017
   node1 Engine services shop_api: *id018
@@ -3859,8 +3882,8 @@ workload-site:
   - enable meshwork-backup-dump.timer
   - restart meshwork-backup-dump.timer
   node1 Engine configs meshwork.swarm.release.HEX.1: *id100
-  node1 Engine nodes node1: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels=["zone"]', Labels.zone=node1, Role=manager]
-  node1 Engine nodes node2: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels=["zone"]', Labels.zone=node2, Role=worker, UPDATE, Labels.io.meshwork.swarm.pinned.db=true]
+  node1 Engine nodes node1: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=node1, Role=manager]
+  node1 Engine nodes node2: [UPDATE, Availability=active, 'Labels.io.meshwork.swarm.labels={"zone": "HEX"}', Labels.zone=node2, Role=worker, UPDATE, Labels.io.meshwork.swarm.pinned.db=true]
   node1 Engine services db:
   - CREATE
   - EndpointSpec.Mode=vip
@@ -4356,6 +4379,7 @@ backup-and-restore:
   - nodes.1.role=worker
   - nodes.1.address=10.97.0.12
   - availability=active
+  - services=["db", "web"]
   node1 /var/log/units: [stop docker.socket, stop docker.service, start docker.service, stop docker.socket, stop docker.service, start docker.service]
   node1 Engine nodes node1: [UPDATE, Availability=drain, UPDATE, Availability=active, UPDATE]
   node1 Engine swarm: [LEAVE, query.force=True]
