@@ -392,6 +392,8 @@ def test_docker_trusts_the_ca_of_a_private_registry(operators_file: Machines, ro
 
     try:
         eventually(pull, lambda answer: "unknown authority" in answer, 30, "Docker refuses the certificate")
+        # the record of the keys can still be that of the file which the operator has replaced
+        role.playbook(*ROLE).succeeded()
         before = process(host)
         assert role.playbook(*cas(certificate)).succeeded().planned("engine") == [f"install the CA certificate of registry {address}:5000"]
         assert "404" in pull() and process(host) == before
