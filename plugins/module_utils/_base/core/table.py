@@ -106,14 +106,9 @@ class Row:
     get: Callable[[Mapping[str, Any]], Any] | None = None
     put: Callable[[Json, Any], None] | None = None
 
-    @property
+    @functools.cached_property
     def keys(self) -> Path:
-        return _keys(self.path)
-
-
-@functools.cache
-def _keys(path: str) -> Path:
-    return tuple(path.split("/"))
+        return tuple(self.path.split("/"))
 
 
 Table = tuple[Row, ...]
@@ -297,7 +292,7 @@ def dig(document: Mapping[str, Any] | Any, keys: Iterable[str]) -> Any:
     """Return the value under nested keys, or None."""
     for key in keys:
         # isinstance() is slow for an abstract class, and this function runs for each option of each object
-        if not isinstance(document, dict) and not isinstance(document, Mapping):
+        if not isinstance(document, dict) and (document is None or not isinstance(document, Mapping)):
             return None
         document = document.get(key)
     return document
