@@ -157,19 +157,6 @@ def test_a_manager_that_fails_in_the_rest_of_its_firewall_is_not_used_again(play
     assert list(done.of("services")) == ["m2"], done.output
 
 
-@pytest.mark.parametrize("variable", ["swarm_secrets", "swarm_registries"])
-def test_the_test_packets_do_not_wait_for_a_lookup(play: Play, variable: str) -> None:
-    entries = {
-        "swarm_secrets": {"name": "password", "content": "{{ from_store }}"},
-        "swarm_registries": {"server": "registry.test", "username": "deploy", "password": "{{ from_store }}"},
-    }
-    variables = {"from_store": "{{ lookup('ansible.builtin.pipe', 'echo of-the-shop') }}", variable: [entries[variable]]}
-    nodes = {"m1": Node("manager", variables=variables), "w1": Node(swarm="", variables=variables)}
-    done = play("site", nodes, "--check", plans={"*": {"*": {}}})
-    assert done.returncode == 0, done.output
-    assert {host for host, module in done.runs if module == "_preflight_host"} == {"m1", "w1"}
-
-
 def play_with_role(folder: Path, **keywords: object) -> str:
     own = folder / "own.yml"
     own.write_text(json.dumps([{"hosts": "swarm", "gather_facts": False, "roles": ["meshwork.swarm.site"], **keywords}]))

@@ -126,7 +126,7 @@ def compare(copy: Copy, listing: Listing, facts: Facts, history: History) -> Dif
     # a new network can have the name of a bridge, and other options
     replaced = {name for name, bridge in facts.bridges.items() if copy.networks.get(name, "") not in ("", bridge.network_id)}
     found: dict[tuple[Verdict, bool], dict[Line, Subject]] = {(verdict, is_there): {} for verdict in Verdict for is_there in (True, False)}
-    foreign = {(chain, line) for chain, line in copy.foreign}
+    foreign = {(line[0], line[1]) for line in copy.foreign}
     for line, subject in subjects.items():
         is_there = line in counts
         verdict = judge(subject)
