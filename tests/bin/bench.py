@@ -66,7 +66,7 @@ LIMITS = (
     ("only networks and services, converged", 5, "objects", "objects", 1.0),
     ("first run", 20, "first", "first", 1.0),
     ("whole job against the networks and services of the peer, converged", 20, "converged", "objects", 0.16),
-    ("first run on 15 nodes", 200, "first", "first", 1.0),
+    ("first run on 15 nodes", 200, "first", "first", 0.57),
     ("whole job on 15 nodes, converged", 200, "converged", "converged", 0.1),
 )
 """The goals: a name, the number of services, the run of `site`, that of community.docker, and the highest ratio of their seconds."""
