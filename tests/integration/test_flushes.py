@@ -32,8 +32,10 @@ VARIABLES = {
 }
 EXTRA = ("-e", json.dumps(VARIABLES))
 LEGACY = "nft flush ruleset; for p in iptables ip6tables; do update-alternatives --set $p /usr/sbin/$p-legacy; done"
+# systemd refuses a fourth start within a minute
+RESTART_DOCKER = "systemctl reset-failed docker; systemctl restart docker"
 # Docker sets the policy DROP only if it turns forwarding on
-RESTART = "sysctl -qw net.ipv4.ip_forward=0; systemctl restart docker"
+RESTART = f"sysctl -qw net.ipv4.ip_forward=0; {RESTART_DOCKER}"
 REPAIRED = "/run/repaired-by-site"
 ASKS_FOR_RUN = "Run the playbook site"
 
@@ -68,7 +70,7 @@ def act(machines: Machines, step: Step, node: str) -> None:
     """Do on both nodes what an operator does with the docker CLI. Docker refuses a container while its chains are missing."""
     name, options = f"port{step.port}", f"-e MESSAGE={step.port} -e DRAIN=0"
     if step.action == "restart Docker":
-        machines.shell(node, "systemctl restart docker", timeout=300)
+        machines.shell(node, RESTART_DOCKER, timeout=300)
     elif step.kind == CONTAINER:
         start = f"for attempt in $(seq 20); do docker start {name} && exit; sleep 1; done; false"
         create = f"docker create --name {name} --restart always {options} -p {step.port}:8080 meshwork-lab:1"
@@ -149,7 +151,7 @@ class Sequence:
         """Run `site` the first time on this lab. Later, only restart Docker as it does, which saves minutes."""
         self.repairs += 1
         if self.machines.shell(self.machines.manager, f"ls {REPAIRED}", check=False):
-            self.machines.shell(self.node, "systemctl restart docker", timeout=300)
+            self.machines.shell(self.node, RESTART_DOCKER, timeout=300)
             return
         assert "restore rules of Docker" in str(self.ansible.playbook("site.yml", *EXTRA, timeout=900).succeeded().planned("firewall"))
         self.machines.shell(self.machines.manager, f"touch {REPAIRED}")

@@ -40,7 +40,7 @@ or any line without `--wait` while iptables-legacy is locked."""
 RETRY_SECONDS = 2.0
 MAX_RETRY_SECONDS = 60.0
 FULL_CHECK_SECONDS = 180.0
-"""The fingerprint misses a change that keeps the size of an ipset, or of a table of iptables-legacy."""
+"""The fingerprint ignores the sets of other programs, and their rules that only deny packets."""
 SIGNALS = (signal.SIGTERM, signal.SIGHUP)
 """With the second one, the administrator opens the ports whose limits another program has lost."""
 ERROR, WARNING, INFO = 3, 4, 6

@@ -9,11 +9,13 @@ from __future__ import annotations
 import ctypes
 import os
 import socket
+import struct
+import zlib
 from collections.abc import Sequence
 from contextlib import suppress
 
 from .netlink import BUFFER, HEADER, NETFILTER, _attribute, _attributes, _dump_on, _open
-from .nf_tables import NEW_RULE, _integer, _name
+from .nf_tables import NEW_RULE, _name
 
 DELETE_RULE = 0xA08
 NEW_ELEMENT, DELETE_ELEMENT, NEW_GENERATION = 0xA0C, 0xA0E, 0xA0F
@@ -24,11 +26,15 @@ LEGACY_TABLES = (
     ("/proc/net/ip_tables_names", socket.AF_INET, socket.IPPROTO_IP),
     ("/proc/net/ip6_tables_names", socket.AF_INET6, socket.IPPROTO_IPV6),
 )
-GET_INFO, INFO_SIZE = 64, 84
-"""IPT_SO_GET_INFO, and the size of struct ipt_getinfo."""
-LIST_SET, SET_PROTOCOL, ONLY_HEADER = 0x607, 6, 4
-"""IPSET_CMD_LIST, IPSET_PROTOCOL_MIN and IPSET_FLAG_LIST_HEADER of linux/netfilter/ipset/ip_set.h."""
-NETWORK_ORDER = 0x4000
+GET_INFO, GET_ENTRIES, INFO_SIZE = 64, 65, 84
+"""IPT_SO_GET_INFO, IPT_SO_GET_ENTRIES, and the size of struct ipt_getinfo, which ends with the size of the table."""
+BEFORE_ENTRIES = struct.Struct("32sI0Q")
+"""struct ipt_get_entries: the name and the size of a table."""
+BEFORE_COUNTERS = {socket.IPPROTO_IP: struct.Struct("90xHI0Q"), socket.IPPROTO_IPV6: struct.Struct("142xHI0Q")}
+"""struct ipt_entry and ip6t_entry. The first of the two numbers is the size of the rule."""
+NO_COUNTERS = bytes(16)
+LIST_SET, SET_PROTOCOL = 0x607, 6
+"""IPSET_CMD_LIST and IPSET_PROTOCOL_MIN of linux/netfilter/ipset/ip_set.h."""
 LIBC = ctypes.CDLL(None)
 
 
@@ -49,7 +55,7 @@ class RulesWatch:
         self._legacy: dict[str, tuple[socket.socket, int]] = {}
 
     def fingerprint(self) -> bytes:
-        """Return the number of changes of nftables, and the sizes of the tables of iptables-legacy, which reports no changes."""
+        """Return the number of changes of nftables, and the content of the ipsets and of iptables-legacy, which report no changes."""
         if self._has_changed():
             self._changes += 1
         found = str(self._changes).encode()
@@ -59,10 +65,10 @@ class RulesWatch:
                 with suppress(OSError):
                     self._legacy[path] = (socket.socket(family, socket.SOCK_DGRAM), os.open(path, os.O_RDONLY))
             if path in self._legacy:
-                found += self._sizes(path, level)
+                found += self._legacy_tables(path, level)
         # a request would load the module
         if os.path.exists("/sys/module/ip_set"):
-            found += b"".join(map(self._set_header, self._sets))
+            found += b"".join(map(self._list_set, self._sets))
         return found
 
     def _has_changed(self) -> bool:
@@ -93,15 +99,15 @@ class RulesWatch:
             return not _denies(body)
         return kind not in (NEW_ELEMENT, DELETE_ELEMENT)
 
-    def _set_header(self, name: str) -> bytes:
-        """Return the header of an ipset, which has the number of its members. Empty if it does not exist."""
-        request = bytes(4) + _attribute(1, bytes([SET_PROTOCOL])) + _name(2, name) + _integer(NETWORK_ORDER | 6, ONLY_HEADER)
+    def _list_set(self, name: str) -> bytes:
+        """Return an ipset with its members. Empty if it does not exist."""
+        request = bytes(4) + _attribute(1, bytes([SET_PROTOCOL])) + _name(2, name)
         try:
             return b"".join(_dump_on(self._netlink, LIST_SET, request))
         except OSError:
             return b""
 
-    def _sizes(self, path: str, level: int) -> bytes:
+    def _legacy_tables(self, path: str, level: int) -> bytes:
         asking, names = self._legacy[path]
         try:
             tables = os.pread(names, 256, 0).split()
@@ -111,12 +117,31 @@ class RulesWatch:
             asking.close()
             os.close(names)
             return b""
-        found = b""
-        for table in tables:
-            info = ctypes.create_string_buffer(table, INFO_SIZE)
-            LIBC.getsockopt(asking.fileno(), level, GET_INFO, info, ctypes.byref(ctypes.c_int(INFO_SIZE)))
-            found += info.raw
-        return found
+        return b"".join(_legacy_table(asking, level, table) for table in tables)
+
+
+def _legacy_table(asking: socket.socket, level: int, name: bytes) -> bytes:
+    """Return the layout of a table, and a checksum of its rules without their counters. An old copy can have the same size."""
+    info = bytearray(name.ljust(INFO_SIZE, b"\0"))
+    if not _get_option(asking, level, GET_INFO, info):
+        return b""
+    (size,) = struct.unpack("I", info[-4:])
+    rules = bytearray(BEFORE_ENTRIES.pack(name, size) + bytes(size))
+    # this fails if the size has just changed
+    if not _get_option(asking, level, GET_ENTRIES, rules):
+        return b""
+    position, head = BEFORE_ENTRIES.size, BEFORE_COUNTERS[level]
+    while position < len(rules):
+        counters = position + head.size
+        rules[counters : counters + len(NO_COUNTERS)] = NO_COUNTERS
+        position += head.unpack_from(rules, position)[0]
+    return bytes(info) + struct.pack("I", zlib.crc32(rules))
+
+
+def _get_option(asking: socket.socket, level: int, option: int, buffer: bytearray) -> bool:
+    """Fill a buffer that has the question. `socket.getsockopt` can send none."""
+    shared = (ctypes.c_char * len(buffer)).from_buffer(buffer)
+    return not LIBC.getsockopt(asking.fileno(), level, option, shared, ctypes.byref(ctypes.c_int(len(buffer))))
 
 
 def _denies(rule: bytes) -> bool:

@@ -149,6 +149,31 @@ def test_a_ban_starts_no_check(node: Any, options: dict[str, Any], change: str, 
     assert (watch.fingerprint() != before) == noticed
 
 
+@pytest.mark.programs("iptables-legacy", "ip6tables-legacy")
+@pytest.mark.usefixtures("node")
+@pytest.mark.parametrize(("program", "loopback"), [("iptables-legacy", "127.0.0.1"), ("ip6tables-legacy", "::1")])
+def test_an_old_copy_of_the_same_size_starts_a_check_and_a_packet_does_not(program: str, loopback: str) -> None:
+    shell(f"ip link set lo up; for port in 9201 9202; do {program} -A OUTPUT -p udp --dport $port -m limit --limit 1/s; done")
+    watch = RulesWatch([], OWN_WORDS)
+    before = watch.fingerprint()
+    for port in (9201, 9202):
+        shell(f"bash -c 'echo >/dev/udp/{loopback}/{port}'")
+    assert shell(f"{program}-save --counters").count("\n[1:") == 2
+    assert watch.fingerprint() == before
+    shell(f"{program}-save | sed s/9202/9203/ | {program}-restore")
+    assert watch.fingerprint() != before
+
+
+@pytest.mark.usefixtures("node")
+def test_a_replaced_peer_starts_a_check() -> None:
+    shell("ipset create peers hash:ip; ipset add peers 192.0.2.1")
+    watch = RulesWatch(["peers"], OWN_WORDS)
+    before = watch.fingerprint()
+    assert watch.fingerprint() == before
+    shell("ipset flush peers; ipset add peers 192.0.2.2")
+    assert watch.fingerprint() != before
+
+
 @pytest.mark.parametrize(("backend", "closing"), [("iptables", "iptables -P INPUT DROP"), ("nftables", CLOSED)])
 def test_the_rules_show_whether_esp_passes(node: Any, options: dict[str, Any], backend: str, closing: str) -> None:
     own = {"name": "m1", "address": "10.9.0.11", "data_path": "10.9.0.11", "manager": True, "member": True}
