@@ -698,6 +698,8 @@ releases:
           logs, since they can choose a driver that refuses it.
         - firewall - Find a stale rule for a port of the routing mesh on Engine 29.10,
           and name the option that binds the routing mesh to loopback.
+        - firewall - the guard at once notices a replaced rule of iptables-legacy,
+          and a replaced peer in its ipsets. Before, it took up to three minutes.
         - firewall, doctor - the rules of Docker in a table that iptables cannot list
           no longer count as missing. The run names the table, and neither makes nor
           advises a restart of Docker for them.
