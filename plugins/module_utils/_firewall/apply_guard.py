@@ -34,7 +34,7 @@ from .rules import guard
 
 TICK_SECONDS = 1.0
 SETTLING_TICK_SECONDS = 0.5
-SETTLE_SECONDS = 2.5
+SETTLE_SECONDS = 2.0
 """How long a check waits for the rules to stop changing. A repair in the middle of a script can make one of its lines fail: `iptables -X`,
 or any line without `--wait` while iptables-legacy is locked."""
 RETRY_SECONDS = 2.0

@@ -157,9 +157,14 @@ class Networks:
             return
         self._retry_at = time.monotonic() + self._pause
         self._pause = min(2 * self._pause, MAX_RETRY_SECONDS)
-        self._asking = threading.Thread(target=self._ask, args=(self._signs, self._overlays), daemon=True)
-        self._asking.start()
-        self._asking.join(RETRY_SECONDS)
+        # A connection to docker.socket would start a Docker that a user has stopped.
+        with suppress(SwarmError):
+            state = docker_state(self._host)
+            is_running = state in ("active", "activating", "reloading")
+            self._asking = threading.Thread(target=self._ask, args=(self._signs, self._overlays, is_running), daemon=True)
+            self._asking.start()
+            # A starting Docker answers only at the end, when it has opened ports whose limits can be missing.
+            self._asking.join(0 if state == "activating" else RETRY_SECONDS)
 
     def _is_explained(self) -> bool:
         if self._signs is None or self.answer.signs != self._signs:
@@ -168,10 +173,8 @@ class Networks:
         awaited = [network for network in self.answer.networks if network.encrypted and not network.in_use]
         return all(map(self.of, self._overlays)) and not any(network.vnis & self._signs.other_vnis for network in awaited)
 
-    def _ask(self, signs: Signs, overlays: Sequence[Overlay]) -> None:
+    def _ask(self, signs: Signs, overlays: Sequence[Overlay], is_running: bool) -> None:
         with suppress(SwarmError):
-            # A connection to docker.socket would start a Docker that a user has stopped.
-            state = docker_state(self._host)
-            networks = read_networks() if state in ("active", "activating", "reloading") else []
+            networks = read_networks() if is_running else []
             found = {overlay.identity: self.of(overlay) or network_of(overlay, networks) for overlay in overlays}
             self.answer = Answer(signs, networks, {identity: network for identity, network in found.items() if network})

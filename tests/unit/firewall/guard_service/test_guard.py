@@ -222,7 +222,7 @@ def test_the_ports_stay_closed_while_firewalld_has_no_rules(host: Any, options: 
 
 @pytest.mark.parametrize(
     ("fingerprints", "checks"),
-    [("aaaaaaa", [1]), ("aabcdeeee", [1, 6]), ("aabcdefghijklm", [1, 7, 13])],
+    [("aaaaaaa", [1]), ("aabcdeeee", [1, 6]), ("aabcdefghijklm", [1, 6, 11])],
     ids=["idle", "a script", "never quiet"],
 )
 def test_a_check_waits_for_a_script_but_not_forever(fingerprints: str, checks: list[int]) -> None:

@@ -7,6 +7,7 @@
 import ctypes
 import functools
 import subprocess
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from pathlib import Path
@@ -108,6 +109,15 @@ def test_each_reader_finds_an_overlay_network(api: Any, path: str) -> None:
     name = overlay_namespaces(namespaces)[4099]
     assert vteps(name) == {"10.0.1.5": "192.0.2.2"}
     assert kinds_of(namespaces, {})[name] == "network"
+
+
+def test_the_guard_does_not_wait_for_a_docker_that_starts(api: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    started, answered = threading.Event(), []
+    monkeypatch.setattr(read_networks, "read_networks", lambda: answered.append(started.wait(60)) or [])
+    starting: Any = SimpleNamespace(run=lambda _command: SimpleNamespace(output="activating"))
+    read_networks.Networks(starting).observe([], [4099], [])
+    assert answered == []
+    started.set()
 
 
 @isolated
