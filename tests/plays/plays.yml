@@ -58,7 +58,7 @@ role-start-inside: {file: own/host.yml, state: changed, arguments: [--start-at-t
 role-results: {file: own/host.yml, state: converged}
 role-serial: {tasks: services, state: down, options: [serial]}
 
-entry-points-changed: {tasks: entry_points, state: changed, options: [start-at-task], daily: true}
+entry-points-changed: {tasks: entry_points, state: changed, options: [start-at-task]}
 entry-points-converged: {tasks: entry_points, state: converged, options: [exclusive, when], source: vault}
 entry-points-check: {tasks: entry_points, state: changed, options: [check], source: vars_files}
 entry-points-limit: {tasks: entry_points, state: down, options: [limit], source: prompt}
