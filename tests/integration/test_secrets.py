@@ -133,11 +133,9 @@ def test_image_of_a_private_registry_is_pulled_with_credentials(cluster: Machine
     service["placement"] = {"constraints": [f"node.id == {here}"]}
     runs: list[Run] = []
 
-    def play(password: str = "", force: bool = False, **options: Any) -> Run:
+    def play(password: str = "", **options: Any) -> Run:
         credentials = [{"server": SERVER, "username": "ci", "password": password}] if password else []
-        runs.append(
-            ansible.module(node, "services", {"services": [{**service, "force": force}], "registries": credentials, **options}, "-vvvv")
-        )
+        runs.append(ansible.module(node, "services", {"services": [service], "registries": credentials, **options}, "-vvvv"))
         return runs[-1]
 
     assert "without a login" in play().refused()
@@ -146,16 +144,16 @@ def test_image_of_a_private_registry_is_pulled_with_credentials(cluster: Machine
     del service["check_image"]
     before_29, since_29 = f"No such image: {PRIVATE}", f'failed to resolve reference "{PRIVATE}": pull access denied'
     assert refused.returncode != 0 and (before_29 in refused.only.message or since_29 in refused.only.message)
-    assert not play("token-1", wait=False).succeeded().only.changed, "credentials are not in the spec"
-    play("token-1", force=True).succeeded()
-    assert cluster.tasks("story-private")
+    play("token-1").succeeded()
+    assert cluster.tasks("story-private"), "the credentials suffice for the retry"
+    assert not play("token-1").succeeded().only.changed, "credentials are not in the spec"
     assert f"{SERVER}/shop" in cluster.shell(node, "docker image ls --format '{{.Repository}}'")
 
     # after the password has changed in the registry, a node without the image cannot pull it with the old password
     registry.accept("token-2")
-    cluster.shell(node, f"docker service scale --detach story-private=0; docker rmi --force {PRIVATE}", check=False)
+    cluster.shell(node, "docker service scale --detach story-private=0")
     eventually(lambda: cluster.containers("story-private", node), lambda found: not found, 30, "no container")
-    cluster.shell(node, f"docker rmi --force {PRIVATE}", check=False)
+    cluster.shell(node, "docker rmi --force $(docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' story-private)")
     play("token-2").succeeded()
     assert cluster.tasks("story-private")
 
