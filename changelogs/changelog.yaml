@@ -637,6 +637,9 @@ releases:
           of replicas. To set it to 1 with each deploy, or to start it after ``replicas:
           0``, write ``replicas: 1``.'
       bugfixes:
+        - A demotion waits until the host has the certificate of a worker, and restarts
+          Docker if the node then refuses tasks. A worker that still counts as a manager
+          fails the run.
         - A file such as ``host_vars/nod2.yml``, whose name misses that of a host
           or group by a letter, counts as skipped.
         - A new secret and the recreation of a network pass the rule for data with

@@ -103,6 +103,16 @@ class NodesChoice(Registered, total=False):
 NODES_CHOICE = Result("nodes_choice", NodesChoice)
 
 
+class DemotedHost(Registered, total=False):
+    """What a host has become after its demotion."""
+
+    membership: Json
+    is_worker: bool
+
+
+NODES_INFO = Result("nodes_info", DemotedHost)
+
+
 class FloatingState(Registered, total=False):
     """The state of each floating address on a host."""
 

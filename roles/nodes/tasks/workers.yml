@@ -2,12 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the demoted nodes
-  meshwork.swarm.cluster_info:
+- name: Wait until the demoted nodes are workers
+  meshwork.swarm._wait:
+    step: worker
   register: nodes_info
-  until: not nodes_info.membership.live_manager
-  retries: 10
-  delay: 1
   when: nodes_demoted
 
 - name: Check whether a demoted node cannot create networks of the swarm

@@ -71,6 +71,12 @@ class Membership:
         """Return whether the swarm can be managed on this host. The Engine allows that only while the manager reaches a leader."""
         return self.state == "active" and self.control and not self.error
 
+    @property
+    def live_worker(self) -> bool:
+        """Return whether the host runs as a worker. A demoted node can start its manager again while it has the certificate of one."""
+        is_certified = not self.certificate or self.certificate.role == "worker"
+        return self.state == "active" and self.role == "worker" and is_certified and not self.error
+
 
 def read_membership(
     info: Mapping[str, Any], joined_with: Mapping[str, Any] | None = None, certificate: Certificate | None = None

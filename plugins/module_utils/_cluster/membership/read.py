@@ -30,6 +30,8 @@ DETACHED = "docker-state.json.before"
 """The name of docker-state.json after a recovery restarted the Engine outside of its swarm. It stays until the host leaves a swarm."""
 RESTORE_NOTE = "/run/meshwork-swarm-restore.json"
 """Exists from the start of a restored manager until its services without data are stopped."""
+DEMOTION = 90.0
+"""Seconds. A demoted node waits 32 s for its certificate (swarmkit superviseManager), and then restarts with pauses of up to 30 s."""
 
 
 def own_membership(engine: Engine, settled: bool = True) -> Membership:
@@ -42,6 +44,11 @@ def own_membership(engine: Engine, settled: bool = True) -> Membership:
         return not settled or not (restarts(found) or can_elect(found))
 
     return look_until(lambda: _membership(engine), is_final, ELECTION)
+
+
+def wait_for_worker(engine: Engine) -> Membership:
+    """Return the membership of this demoted host when it runs as a worker, or at the deadline."""
+    return look_until(lambda: _membership(engine), lambda found: found.live_worker, DEMOTION)
 
 
 def _membership(engine: Engine) -> Membership:

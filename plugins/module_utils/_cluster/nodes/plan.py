@@ -164,7 +164,17 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     if not requested.rejoins:
         warnings += _lost_data(removed)
     warnings += _unknown_hostnames(requested, found)
-    return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings))
+    return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings), faults=tuple(_workers_in_raft(requested, found)))
+
+
+def _workers_in_raft(requested: RequestedNodes, found: Nodes) -> Iterator[Problem]:
+    """Yield the workers that have joined the Raft group again after their demotion. Docker removes a member only when its role changes."""
+    workers = {item.name for item in requested.items if item.values.get("role") == "worker"}
+    for node in found:
+        if node.id in workers and node.values["role"] == "worker" and ready(node) and manager(node) and not reachable(node):
+            reason = "this worker still counts as an unreachable manager, so the swarm loses its majority sooner"
+            fix = f"Run `docker node promote {node.id} && docker node demote {node.id}` on a manager"
+            yield Problem(f"node {node_name(node)}", reason, fix)
 
 
 def _changes_managers(requested: RequestedNodes, before: Nodes, after: Nodes) -> bool:

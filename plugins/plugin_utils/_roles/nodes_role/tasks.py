@@ -13,8 +13,7 @@ from ..._model.removals import with_kept
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
-from ..._results.common import NODES_INFO
-from ..._results.hosts import NODES_CHOICE, NodesChoice
+from ..._results.hosts import NODES_CHOICE, NODES_INFO, NodesChoice
 from ..cluster_role.tasks import NO_NETWORKS, staying_manager
 from ..registry_logins import registry_logins
 from ..whole_entries import keys_of_inventory
@@ -130,12 +129,17 @@ def demote_last_manager(run: Run) -> Json:
 
 @decision()
 def list_demoted_restarts(run: Run) -> Json:
-    """Return the demoted nodes that need a restart.
+    """Return the demoted nodes that need a restart, and a fault for each one that has not become a worker.
 
     If Docker reconnected to the swarm as a manager, it cannot create networks as a worker.
     """
-    reports = {name: run.site[name].result(NODES_INFO) for name in run.active}
-    return {"restarts": {name: NO_NETWORKS for name, info in reports.items() if info.get("membership", {}).get("restart_needed")}}
+    reports = {name: info for name in run.active if "membership" in (info := run.site[name].result(NODES_INFO))}
+    restarts = {name: NO_NETWORKS for name, info in reports.items() if info["membership"]["restart_needed"]}
+    fix = "Make sure that it reaches the managers on port 2377/tcp, and run again."
+    faults = [
+        f"{name}: this host is demoted, but has not become a worker. {fix}" for name, info in reports.items() if not info["is_worker"]
+    ]
+    return {"restarts": restarts, "faults": faults}
 
 
 def other_manager(run: Run, host: str) -> str:
