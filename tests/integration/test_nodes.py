@@ -4,7 +4,6 @@
 """Nodes of a running cluster: labels, availability and roles. No demotion costs the majority."""
 
 import json
-import re
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
@@ -18,9 +17,10 @@ LATE_CERTIFICATE = """
 while [ "$(docker info --format '{{.Swarm.ControlAvailable}}')" = true ]; do sleep 0.1; done
 iptables -I OUTPUT -p tcp --dport 2377 -j REJECT
 sleep 36
+timeout 120 sh -c 'while iptables -S | grep -v OUTPUT | grep -q "dport 2377"; do sleep 1; done'
 iptables -D OUTPUT -p tcp --dport 2377 -j REJECT
 """
-"""Keeps a manager from the others after its demotion, for longer than it waits for the certificate of a worker."""
+"""Keeps a manager from the others after its demotion, until it has given up waiting for its new certificate, and its port is closed."""
 
 
 def node_id(cluster: Machines, node: str) -> str:
@@ -134,19 +134,11 @@ def test_a_demoted_node_whose_certificate_comes_late_runs_tasks_again(cluster: M
     ansible.playbook("site.yml", managers=3).succeeded()
     cluster.shell(late, "cat > /run/late.sh && systemd-run --collect sh /run/late.sh", stdin=LATE_CERTIFICATE)
 
-    run = ansible.playbook("site.yml", timeout=900)
+    ansible.playbook("site.yml", timeout=900).succeeded()
 
     assert "failed to get worker role" in cluster.shell(late, "journalctl -u docker --since -15min -o cat")
     assert cluster.shell(late, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "active"
-    # Docker decides in a race whether the node joins Raft again
-    if "ManagerStatus" in cluster.inspect("node", late):
-        assert run.returncode and run.shows(f"{late}: this host is demoted, but has not become a worker"), run.output
-        second = ansible.playbook("site.yml", timeout=900)
-        assert second.returncode and second.shows("still counts as an unreachable manager"), second.output
-        cluster.shell(cluster.manager, re.findall(r"`(docker node promote [^`]+)`", " ".join(second.output.split()))[0])
-        eventually(lambda: cluster.inspect("node", late), lambda node: "ManagerStatus" not in node, 60, f"{late} has left Raft")
-        run = ansible.playbook("site.yml", timeout=900)
-    run.succeeded()
+    assert "ManagerStatus" not in cluster.inspect("node", late)
     assert sorted(cluster.tasks("agent").values()) == cluster.workers
     assert ansible.playbook("site.yml").succeeded().shows("Nothing to do")
 

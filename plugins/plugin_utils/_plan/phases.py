@@ -81,6 +81,8 @@ PHASES = (
     Phase("last_demotion", "nodes", "apply"),
     Phase("demoted", "nodes", "demoted", follows=(DEMOTE,)),
     Phase("demoted_firewall", "firewall", "demoted", follows=(DEMOTE,), tags=("nodes",)),
+    # behind an open port, a node that waits for its certificate can join Raft again, and cost the swarm its majority
+    Phase("new_workers", "nodes", "after_demotions", follows=(DEMOTE,)),
     # new labels or roles can let a node run other services
     Phase("moved_images", "images", "again", follows=("nodes", "last_demotion"), tags=IMAGE_TAGS),
     Phase("ingress", "ingress", "ingress", "ingress_network", configure_ingress, manager=True),

@@ -5,7 +5,3 @@
 - name: Demote the manager that made the changes
   ansible.builtin.include_tasks: demote_last.yml
   when: nodes_choice.demoted_last
-
-- name: Check the demoted nodes
-  ansible.builtin.include_tasks: workers.yml
-  when: nodes_choice.leaving | length > 0 and not ansible_check_mode

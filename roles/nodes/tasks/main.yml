@@ -20,3 +20,6 @@
 
 - name: Complete the demotions
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/demoted.yml"
+
+- name: Wait for the new workers
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/after_demotions.yml"

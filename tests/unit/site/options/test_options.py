@@ -142,7 +142,7 @@ def test_each_phase_has_its_file_and_its_options():
         ("services", "services", "services/update"),
         ("services secrets configs old_contents", "secrets", "services/contents services/update services/old_contents"),
         ("read_again first_images moved_images", "engine nodes", "engine/main live_manager/main images/again nodes/apply images/again"),
-        ("demoted demoted_firewall", "nodes demote", "nodes/apply nodes/demoted firewall/demoted"),
+        ("demoted demoted_firewall new_workers", "nodes demote", "nodes/apply nodes/demoted firewall/demoted nodes/after_demotions"),
     ],
 )
 def test_the_run_has_the_phases_with_steps_and_those_that_follow_them(planned, changing, expected):
