@@ -24,7 +24,6 @@ busybox wget -q -T 2 -O /dev/null {url} && echo good
 """
 MANY_OPTIONS = {
     "configs": [{"source": "health", "target": "/www/cgi-bin/health", "mode": 0o555}],
-    "networks": {"default": {"aliases": ["shop"]}},
     "volumes": [{"type": "tmpfs", "target": "/cache"}, "/etc/hostname:/node:ro"],
     "healthcheck": {"test": "true", "interval": "2s"},
     "logging": {"driver": "json-file", "options": {"max-size": "1m"}},
@@ -36,8 +35,14 @@ MANY_OPTIONS = {
 
 
 def web(message: str, **deploy: Any) -> dict[str, Any]:
-    environment = {"MESSAGE": message}
-    return {"image": "meshwork-lab:1", "environment": environment, "ports": [f"{PORT}:8080"], "deploy": {"labels": CHECK, **deploy}}
+    return {
+        "image": "meshwork-lab:1",
+        "environment": {"MESSAGE": message},
+        "ports": [f"{PORT}:8080"],
+        # each release has the alias, since a new one needs downtime before Engine 29.5
+        "networks": {"default": {"aliases": ["shop"]}},
+        "deploy": {"labels": CHECK, **deploy},
+    }
 
 
 class Pipeline:
@@ -215,6 +220,13 @@ def test_a_port_that_another_service_takes_over_must_still_answer(pipeline: Pipe
     pipeline.serves("good-4")
 
 
+@pytest.fixture
+def no_services(pipeline: Pipeline) -> None:
+    """A deploy refuses files that have none of the present services of their stack."""
+    pipeline.docker("stack services --quiet retry | xargs -r docker service rm")
+
+
+@pytest.mark.usefixtures("no_services")
 def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipeline) -> None:
     agent = {"image": "meshwork-lab:1", "deploy": {"mode": "global"}}
     pipeline.deploy(agent=agent).succeeded()
@@ -223,6 +235,7 @@ def test_global_service_with_a_mistyped_constraint_is_rolled_back(pipeline: Pipe
     assert pipeline.deploy(agent=agent).succeeded().shows("Nothing to do")
 
 
+@pytest.mark.usefixtures("no_services")
 def test_periodic_job_is_deployed_and_updated(pipeline: Pipeline) -> None:
     deploy = {"restart_policy": {"condition": "any", "delay": "1h"}}
     for version in ("one", "two"):
