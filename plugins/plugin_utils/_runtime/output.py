@@ -40,7 +40,7 @@ HAS_FAULTS = "__has_faults"
 """The fact by which the last task of a role knows that there are some."""
 REPORTING_ROLES = (
     *("cluster", "containers", "engine", "firewall", "host", "ingress"),
-    *("networks", "prune", "readdress", "services", "stacks", "volume_backups"),
+    *("networks", "nodes", "prune", "readdress", "services", "stacks", "volume_backups"),
 )
 """These roles do all their work, and their last task fails for the faults. In the others, the task with the fault fails."""
 FOLLOWING = "following"

@@ -23,3 +23,9 @@
 
 - name: Wait for the new workers
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/after_demotions.yml"
+
+- name: Fail for the faults that the role cannot mend
+  meshwork.swarm._show:
+    faults: true
+  any_errors_fatal: true
+  when: __has_faults is defined

@@ -64,6 +64,14 @@ def test_a_role_that_is_a_phase_of_site_leaves_its_faults_to_the_end(play):
     assert (done.returncode, done.changes) == (2, [("m1", "daemon_config"), ("m1", "services")]), done.output
 
 
+def test_the_role_nodes_begins_the_repair_of_a_demoted_host_before_it_fails_for_it(play):
+    late = {"_wait": {"membership": {"restart_needed": True}, "is_worker": False}}
+    hosts = {"m1": Node("manager"), "m2": Node("manager", results=late, variables={"engine_restart": "never"})}
+    done = play(playbook({"roles": ["meshwork.swarm.nodes"]}), hosts, groups={"swarm_managers": ["m1"], "swarm_workers": ["m2"]})
+    assert done.returncode == 2, done.output
+    assert done.text.index("m2: Docker must restart") < done.text.rindex("m2: this host is demoted, but has not become a worker")
+
+
 @pytest.mark.parametrize("role", REPORTING_ROLES)
 def test_each_role_that_defers_faults_reports_them(role):
     assert "faults: true" in (CHECKOUT / "roles" / role / "tasks" / "main.yml").read_text().rpartition("- name:")[2]

@@ -59,6 +59,7 @@ class NodesWork(ManagerWork[Nodes]):
             removed_labels=null_labels(entries),
             unmatched=frozenset(hostnames.intersection(entry["id"] for entry in entries)),
             rejoins=any(entry["_away"] == "rejoin" for entry in entries),
+            away=frozenset(entry["id"] for entry in entries if entry["_away"]),
             demoted_later=frozenset(Context.of(module.params).site.get("demoted_later", ())),
         )
         self.drained = [item.name for item in items if item.state == "absent" or item.values.get("availability") == "drain"]

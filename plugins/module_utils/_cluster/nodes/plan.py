@@ -64,6 +64,8 @@ class RequestedNodes:
     """The requested hostnames that no node had before the first step."""
     rejoins: bool = False
     """True while a host leaves and joins again. Its role and its data return with it."""
+    away: frozenset[str] = frozenset()
+    """The IDs of the nodes that the run is about to restart, replace or remove."""
     demoted_later: frozenset[str] = frozenset()
     """The IDs of the managers that a later task of the run demotes."""
 
@@ -169,7 +171,7 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
 
 def _workers_in_raft(requested: RequestedNodes, found: Nodes) -> Iterator[Problem]:
     """Yield the workers that have joined the Raft group again after their demotion. Docker removes a member only when its role changes."""
-    workers = {item.name for item in requested.items if item.values.get("role") == "worker"}
+    workers = {item.name for item in requested.items if item.values.get("role") == "worker"} - requested.away
     for node in found:
         if node.id in workers and node.values["role"] == "worker" and ready(node) and manager(node) and not reachable(node):
             reason = "this worker still counts as an unreachable manager, so the swarm loses its majority sooner"

@@ -17,6 +17,7 @@ from ..._model.removals import kept_faults
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import SITE_HOST_PLAN, SITE_PHASE
+from ..nodes_role.availability import listed_node
 from ..services_role.ports import planned_ports
 from .hidden_clients import client_warnings
 from .kept_limits import kept_by, kept_message, limit_names, with_kept_limits
@@ -33,7 +34,7 @@ REMOVES_LATER = {"role": "firewall", "tasks": "old_limits"}
 def rule_options(run: Run) -> Json:
     """Return the options of the module firewall. A manager stays one for the firewall until it is demoted."""
     own, hosts, membership = run.own, run.hosts, run.info.get("membership", {})
-    manager = _becomes_manager(run, run.host) or (membership.get("role") == "manager" and not own.raw.get("nodes_demoted"))
+    manager = _becomes_manager(run, run.host) or (membership.get("role") == "manager" and not _is_demoted(run))
     encrypted = hosts.encrypted if own.firewall_encrypted is None else own.firewall_encrypted
     given = ("state", "backend", "role", "data_path_port", "block_others", "persistent", "published", "block_local_vxlan", "confirm_within")
     peers = hosts.peers if own.firewall_peers is None else own.firewall_peers
@@ -59,6 +60,12 @@ def rule_options(run: Run) -> Json:
         options["vrrp"] = bool(hosts.floating["shared"])
     options.update(own.options("firewall", *given, "keep_rules"))
     return options
+
+
+def _is_demoted(run: Run) -> bool:
+    """Return whether this run or an earlier one has demoted the host. The host itself learns that only with its new certificate."""
+    node = listed_node(run, run.host)
+    return bool(run.own.raw.get("nodes_demoted")) or (node.get("role") == "worker" and not node.get("reachability"))
 
 
 def _becomes_manager(run: Run, host: str) -> bool:

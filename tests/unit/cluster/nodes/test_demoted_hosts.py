@@ -67,3 +67,5 @@ def test_a_worker_that_has_joined_raft_again_is_a_fault(run_module: Runner, reac
     result = run_module("nodes", engine, {"nodes": [{"id": worker["ID"], "role": "worker"}]})
     assert bool(result.get("failed")) is is_fault
     assert (f"docker node promote {worker['ID']} && docker node demote {worker['ID']}" in result.get("msg", "")) is is_fault
+    removal = run_module("nodes", engine, {"nodes": [{"id": worker["ID"], "role": "worker", "_away": "removal"}]})
+    assert not removal.get("failed")

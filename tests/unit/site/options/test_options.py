@@ -95,6 +95,14 @@ def test_a_manager_keeps_its_port_until_it_is_demoted():
     assert roles == ["manager", "worker"]
 
 
+@pytest.mark.parametrize(("reachability", "role"), [("", "worker"), ("reachable", "manager")])
+def test_a_second_run_does_not_open_the_port_of_a_host_that_has_left_raft(reachability, role):
+    node = {"id": "n2", "hostname": "w1", "address": "10.0.0.2", "state": "ready", "role": "worker", "reachability": reachability}
+    manager = {**report(1, "manager"), "nodes": [node]}
+    run = run_of({"m1": {"live_manager_info": manager}, "w1": {"live_manager_info": report(2, "manager", state="error")}}, "w1")
+    assert rule_options(run)["role"] == role
+
+
 @pytest.mark.parametrize(
     ("manager", "worker", "tasks"),
     [(True, True, []), (True, False, ["mesh.yml"]), (False, True, ["mesh.yml"]), (None, False, []), (True, None, [])],
