@@ -15,10 +15,10 @@ from stories.playing import Ansible
 
 LATE_CERTIFICATE = """
 while [ "$(docker info --format '{{.Swarm.ControlAvailable}}')" = true ]; do sleep 0.1; done
-iptables -I OUTPUT -p tcp --dport 2377 -j REJECT
+ip rule add ipproto tcp dport 2377 prohibit
 sleep 36
-timeout 120 sh -c 'while iptables -S | grep -v OUTPUT | grep -q "dport 2377"; do sleep 1; done'
-iptables -D OUTPUT -p tcp --dport 2377 -j REJECT
+timeout 120 sh -c 'while iptables -S MESHWORK-SWARM | grep -q "dport 2377"; do sleep 1; done'
+ip rule del ipproto tcp dport 2377 prohibit
 """
 """Keeps a manager from the others after its demotion, until it has given up waiting for its new certificate, and its port is closed."""
 
@@ -134,11 +134,18 @@ def test_a_demoted_node_whose_certificate_comes_late_runs_tasks_again(cluster: M
     ansible.playbook("site.yml", managers=3).succeeded()
     cluster.shell(late, "cat > /run/late.sh && systemd-run --collect sh /run/late.sh", stdin=LATE_CERTIFICATE)
 
-    ansible.playbook("site.yml", timeout=900).succeeded()
+    run = ansible.playbook("site.yml", timeout=900)
 
     assert "failed to get worker role" in cluster.shell(late, "journalctl -u docker --since -15min -o cat")
-    assert cluster.shell(late, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "active"
     assert "ManagerStatus" not in cluster.inspect("node", late)
+    # each start of the node is a race between its new certificate and its failing manager
+    if run.returncode:
+        assert run.shows(f"{late}: this host is demoted, but has not become a worker") and run.shows("state: left"), run.output
+        old = cluster.inspect("node", late)["ID"]
+        ansible.module(late, "membership", {"state": "left", "force": True}).succeeded()
+        ansible.playbook("site.yml", timeout=900).succeeded()
+        cluster.shell(cluster.manager, f"docker node rm {old}")
+    assert cluster.shell(late, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "active"
     assert sorted(cluster.tasks("agent").values()) == cluster.workers
     assert ansible.playbook("site.yml").succeeded().shows("Nothing to do")
 
@@ -166,6 +173,11 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
     # only a restart of the collection lets the manager call the workers
     cluster.shell(cluster.manager, "systemctl restart docker", timeout=180)
     listing = "docker network inspect ingress --format '{{len .Peers}}'"
+    major, minor = map(int, cluster.engine_versions()[0].split(".")[:2])
+    if (major, minor) >= (29, 10):
+        # its workers call the present managers, so there is nothing to mend
+        eventually(partial(cluster.shell, cluster.manager, listing, check=False), "3\n".__eq__, 120, "the workers have called the manager")
+        return
     eventually(partial(cluster.shell, cluster.manager, listing, check=False), "1\n".__eq__, 120, "the manager has its ingress network")
     assert peers() == {cluster.addresses[cluster.manager]}
     doctor = ansible.playbook("doctor.yml")

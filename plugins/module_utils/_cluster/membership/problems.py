@@ -148,7 +148,10 @@ def _gave_up(membership: Membership, host: str) -> HostProblem:
 
 def _not_promoted(membership: Membership, host: str) -> HostProblem:
     reason = f"this node{_node(membership)} could not become a manager, because the other managers do not reach it at 2377/tcp"
-    fix = "Open this port, and restart Docker on this host. The playbook site does both, unless another firewall closes the port"
+    fix = (
+        "Open this port, and restart Docker on this host. The playbook site does both, unless another firewall closes the port. "
+        f"But if `docker node ls` lists the host as a worker, keep the port closed, and {LEAVE}"
+    )
     return HostProblem(HALF_JOINED, host, reason, fix)
 
 

@@ -7,6 +7,7 @@
 from ....module_utils._base.core.own_keys import left_keys
 from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
+from ....module_utils._cluster.membership.problems import LEAVE
 from ....module_utils._cluster.nodes.model import DATA_LABELS
 from ....module_utils._cluster.nodes.own_labels import own_labels, with_record, without_record
 from ..._model.removals import with_kept
@@ -135,7 +136,7 @@ def list_demoted_restarts(run: Run) -> Json:
     """
     reports = {name: info for name in run.active if "membership" in (info := run.site[name].result(NODES_INFO))}
     restarts = {name: NO_NETWORKS for name, info in reports.items() if info["membership"]["restart_needed"]}
-    fix = "Make sure that it reaches the managers on port 2377/tcp, and run again."
+    fix = f"Make sure that it reaches the managers on port 2377/tcp, {LEAVE}, and run site to join it again."
     faults = [
         f"{name}: this host is demoted, but has not become a worker. {fix}" for name, info in reports.items() if not info["is_worker"]
     ]
