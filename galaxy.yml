@@ -1,7 +1,7 @@
 ---
 namespace: meshwork
 name: swarm
-version: 3.0.0
+version: 3.1.0
 readme: README.md
 authors:
   - The meshwork.swarm contributors

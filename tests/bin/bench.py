@@ -77,7 +77,7 @@ ROLE_RATIO, ROLE_TASKS = 0.5, 51
 DEPLOY_SECONDS = 5.0
 """How much longer than the docker CLI the playbook `stack` can take."""
 COMPOSE = "services: {app: {image: 'meshwork-lab:${TAG}'}}"
-PREVIOUS_RELEASE = "09afd10b"
+PREVIOUS_RELEASE = "44b82f7f"
 INPUT_SECONDS = dict.fromkeys(("port range", "port range in Compose", "aliases", "nesting"), 5.0)
 """The CPU seconds of `validate` for these large inputs."""
 INPUT_GROWTH = 1.5

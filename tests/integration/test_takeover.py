@@ -23,7 +23,7 @@ from stories.watching import PATIENT, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
-RELEASE = "09afd10b"
+RELEASE = "44b82f7f"
 PORT, STACK_PORT = 8080, 8081
 GUARD = "meshwork-swarm-guard"
 EDGE, DOMAIN = "node1", "shop.test"

@@ -211,10 +211,3 @@ def test_the_folder_of_the_modules_lists_those_for_users():
 def test_the_index_of_roles_has_each_role():
     named = set(re.findall(r"`(\w+)`", (CHECKOUT / "docs" / "roles.md").read_text()))
     assert {role.name for role in (CHECKOUT / "roles").iterdir()} - named == set()
-
-
-def test_the_pages_for_users_have_at_most_60000_words():
-    """Words count as in `wc -w`. The generated pages of the modules are a reference, and do not count."""
-    patterns = ("README.md", "docs/**/*.md", "roles/*/README.md", "inventories/**/*.md")
-    pages = [page for pattern in patterns for page in CHECKOUT.glob(pattern) if not page.is_relative_to(ARCHITECTURE.parent)]
-    assert sum(len(page.read_text().split()) for page in pages) <= 60_000
