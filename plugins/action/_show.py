@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     leave_out,
     readable,
     recall,
+    show_notes,
     show_result,
     take,
 )
@@ -55,6 +56,8 @@ class ActionModule(ActionBase):
         following = _lines(options.get("next"))
         if lines:
             Display().display("\n".join(lines))
+        if "faults" in options and not has_later_report(task_vars or {}):
+            show_notes()
         # a phase of site can have a result of its own
         is_last = (options.get("faults") and not has_later_report(task_vars or {})) or (done and SITE_PHASE.name not in (task_vars or {}))
         if is_last and recall(FAULTS):

@@ -144,7 +144,6 @@ class BackupWork(Reconciliation[Source]):
         self._folder = ""
         self._unlock_key = ""
         self._archived = False
-        self._warn = module.warn
 
     def read(self) -> Source:
         self._folder = state_folder(self.engine)
@@ -174,7 +173,7 @@ class BackupWork(Reconciliation[Source]):
             self._apply_or_start_engine(step)
 
     def _unlock(self) -> None:
-        unlock_after_restart(self.engine, self._unlock_key, self.deadline, self._warn)
+        unlock_after_restart(self.engine, self._unlock_key, self.deadline)
 
     def _apply_or_start_engine(self, step: Step) -> None:
         """Apply a step that needs a stopped Engine. If it fails, start the Engine. Raises SwarmError."""

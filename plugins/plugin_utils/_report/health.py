@@ -35,7 +35,7 @@ class Figure:
 
 
 def quorum(sources: Sources) -> tuple[Figure, tuple[str, ...]]:
-    """Return how many more managers can fail, and the warnings about their number and their zones."""
+    """Return how many more managers can fail, and the warnings about their zones."""
     name, managers = "Managers that can fail", [node for node in sources.listed("nodes") if node["reachability"]]
     if not managers:
         return Figure(name, "none", "no manager has a majority", BAD), ()

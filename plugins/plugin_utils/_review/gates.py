@@ -129,13 +129,11 @@ def reviewed_plan(run: Run) -> SitePlan:
 
 def _without_renewals(run: Run, plan: SitePlan) -> SitePlan:
     """Leave new registry credentials out of a search for drift. Some registries give another token at each login."""
-    renewals = [change.description for change in plan.changes if change.only_credentials]
+    changes = tuple(change for change in plan.changes if not change.only_credentials)
     # the task reports a variable that is not valid
     with suppress(SwarmError):
-        if renewals and read_review(run, "").fail_on_changes:
-            warning = f"New registry credentials do not count as drift, and this run does not send them: {'; '.join(renewals)}."
-            changes = tuple(change for change in plan.changes if not change.only_credentials)
-            return replace(plan, changes=changes, warnings=(*plan.warnings, warning))
+        if changes != plan.changes and read_review(run, "").fail_on_changes:
+            return replace(plan, changes=changes)
     return plan
 
 

@@ -8,6 +8,7 @@ import contextvars
 import functools
 import json
 import shlex
+import uuid
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from pathlib import Path
@@ -38,6 +39,8 @@ FAULTS = "faults"
 """What is wrong although all steps are applied. The result of a task has them under this name, too."""
 HAS_FAULTS = "__has_faults"
 """The fact by which the last task of a role knows that there are some."""
+NOTES = "notes"
+"""What a phase says about its host. The result of its task has them under this name, too."""
 REPORTING_ROLES = (
     *("cluster", "containers", "engine", "firewall", "host", "ingress"),
     *("networks", "nodes", "prune", "readdress", "services", "stacks", "volume_backups"),
@@ -174,8 +177,28 @@ def leave_out(omitted: Sequence[str]) -> None:
     remember(OMITTED, omitted)
 
 
+def keep_notes(host: str, result: Json) -> None:
+    """Keep the notes of a host for the last task of our playbook or role, which knows those of all hosts."""
+    if not result.get(NOTES):
+        return
+    remember(NOTES, (json.dumps([host, note]) for note in result[NOTES]))
+    if result.get("failed"):
+        # a role does not reach its last task then
+        show_notes()
+
+
+def show_notes() -> None:
+    """Print each kept note once, with its hosts."""
+    hosts: dict[str, set[str]] = {}
+    for host, note in map(json.loads, take(NOTES)):
+        hosts.setdefault(note, set()).add(host)
+    for note, names in hosts.items():
+        Display().display(f"{', '.join(sorted(names))}: {note}")
+
+
 def show_result(done: Sequence[str], omitted: Sequence[str] = (), following: Sequence[str] = ()) -> None:
     """Print the last lines of a playbook: what it did, what it left out, and the next commands."""
+    show_notes()
     left_out = list(dict.fromkeys([*take(OMITTED), *omitted]))
     take(WITHOUT_HOSTS)
     count = len(set(take(WARNINGS)).difference(left_out))
@@ -262,9 +285,11 @@ def remember(kind: str, texts: Iterable[str]) -> None:
 
 def take(kind: str) -> list[str]:
     """Return the texts that `remember` kept, and forget them."""
-    texts = recall(kind)
-    _texts_file(kind).unlink(missing_ok=True)
-    return texts
+    # of the tasks that several hosts run at once, only one gets them
+    taken = f"{kind}-taken-{uuid.uuid4()}"
+    with suppress(FileNotFoundError):
+        _texts_file(kind).rename(_texts_file(taken))
+    return recall(taken)
 
 
 def recall(kind: str) -> list[str]:

@@ -43,7 +43,19 @@ from .._runtime.applied import note_applied
 from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
-from .._runtime.output import FAULTS, UNCHECKED, ActionRun, in_site_of_user, is_ours, is_printed, our_roles, readable, remember, warn_once
+from .._runtime.output import (
+    FAULTS,
+    UNCHECKED,
+    ActionRun,
+    in_site_of_user,
+    is_ours,
+    is_printed,
+    keep_notes,
+    our_roles,
+    readable,
+    remember,
+    warn_once,
+)
 from .._runtime.skipped_calls import can_call_prune, skipped_calls
 from .before_install import run_or_plan
 from .by_name import MODULE_TASKS
@@ -258,8 +270,9 @@ def finish_phase(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> 
     if run.in_site and not (run.check_mode or task.only_reads or action._task.no_log):
         note_applied(result)
     result = _for_output(action, run, result)
-    for note in (*result.get("notes", ()), *step_lines(action._task, run, result)):
-        Display().display(f"{run.host}: {note}")
+    for line in step_lines(action._task, run, result):
+        Display().display(f"{run.host}: {line}")
+    keep_notes(run.host, result)
     return result
 
 

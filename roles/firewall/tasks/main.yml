@@ -24,7 +24,7 @@
     - name: Open the ports of the swarm for its nodes, and limit the published ports
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
 
-    - name: Fail for the faults that the role cannot mend
+    - name: Print the notes, and fail for the faults that the role cannot mend
       meshwork.swarm._show:
-        faults: true
-      when: __has_faults is defined
+        faults: "{{ __has_faults is defined }}"
+      when: __has_faults is defined or firewall_result.notes | default([]) | length > 0

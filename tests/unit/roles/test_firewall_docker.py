@@ -80,7 +80,8 @@ def test_firewalld_starts_on_one_host_at_a_time(play: Play) -> None:
     one_host = [*DRAINED, "cluster_info unlock_key", "firewall", *RESTART, *BACK]
     assert ["firewall" if line.startswith("firewall") else line for line in done] == ["firewall", "firewall", *one_host, *one_host], output
     planned, output = play(role, answer, hosts, failing=("firewall",), check=True, **swarm)
-    assert "node2: firewalld starts, and Docker restarts. The role changes one host at a time." in output
+    assert "node1, node2: firewalld starts, and Docker restarts." in output
+    assert output.count("firewalld starts, and Docker restarts.") == 1
     assert [line.split()[0] for line in planned[len(done) :]] == ["firewall", "firewall"]
 
 

@@ -55,7 +55,7 @@ def test_the_operation_completes(swarm, module, skip, failure_action):
     swarm.create(WEB | {"update_config": {"failure_action": failure_action}})
     StoppedUpdate(swarm.engine, "web", CANCELED, skip)
     outcome = swarm.run(module, **OPTIONS[module])
-    assert outcome.startswith("warned") and "this run has sent it again" in outcome, outcome
+    assert outcome == "silent"
     assert_all_tasks_run(swarm)
     assert (swarm.run(module, **OPTIONS[module]), swarm.engine.done) == ("silent", [])
 

@@ -175,8 +175,8 @@ def test_the_wait_for_a_removed_service_names_its_task(swarm):
     assert f"waiting for the end of web.1 on {node} (running)" in swarm.lines
 
 
-def test_a_task_that_never_started_is_a_warning(swarm):
-    result, node = remove_but_keep_its_task(swarm, "assigned")
+def test_a_task_that_never_started_is_not_waited_for(swarm):
+    result, _node = remove_but_keep_its_task(swarm, "assigned")
 
     assert not result["failed"] and swarm.seconds < 20
-    assert swarm.runner.warnings == [f"Docker still lists tasks of removed services that never started: web.1 on {node} (assigned)."]
+    assert swarm.runner.warnings == []

@@ -91,10 +91,9 @@ def finish(module: Any) -> Json:
             f"Until the next backup, a restore without an ID takes snapshot {plan.newer_snapshot}, also after the loss of this node. "
             f"When you have checked the data, run `{backup_command(plan.job.backup)}`."
         )
-    try:
+    # the data is restored, and the next backup writes the status again
+    with suppress(Failed, OSError):
         _record(builder, plan.job)
-    except (Failed, OSError) as error:
-        module.warn(f"The data is restored, but doctor does not know it: {error}.")
     # the plan sees this only if the service ran on this node
     for task in builder.backup.tasks():
         folder = anonymous_database(task)

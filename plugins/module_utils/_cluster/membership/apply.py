@@ -145,11 +145,10 @@ class MembershipWork(Reconciliation[HostMembership]):
             return
         for step in self.plan(found).steps:
             self.apply(step)
-            self._module.warn(f"{step.item}: the join needed another step: {step.description}.")
 
     def _unlock(self) -> None:
         if ClusterContext.of(self._module.params).restarted:
-            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
+            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline)
         else:
             unlock(self.engine, self.requested.unlock_key, self.deadline)
 
@@ -159,7 +158,6 @@ class MembershipWork(Reconciliation[HostMembership]):
         if rest.before.membership.state == "inactive":
             for step in rest.steps:
                 self.apply(step)
-                self._module.warn(f"{step.item}: the leave needed another step: {step.description}.")
         for warning in rest.warnings:
             self._module.warn(warning)
 

@@ -11,8 +11,6 @@ create a swarm scoped network when swarm is not active". Only another restart he
 
 from __future__ import annotations
 
-from typing import Callable
-
 from ..._base.core.errors import EngineError, NotReady, SwarmError
 from ..._base.core.plan import Call
 from ..._base.core.waiting import look_until
@@ -43,7 +41,7 @@ def unlock(engine: Engine, key: str, deadline: float) -> None:
         raise SwarmError(f"{error}. This manager stays locked. {fix}.") from None
 
 
-def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callable[[str], None]) -> None:
+def unlock_after_restart(engine: Engine, key: str, deadline: float) -> None:
     """Unlock this manager, and restart Docker again if its networks do not start. Raises SwarmError."""
     unlock(engine, key, deadline)
     restarts = 0
@@ -53,7 +51,6 @@ def unlock_after_restart(engine: Engine, key: str, deadline: float, warn: Callab
                 f"This manager is unlocked, but its networks have not started, also after {RESTARTS} more restarts of Docker. "
                 f"Look for errors about port {GOSSIP_PORT} in `journalctl -u docker`, and run the playbook site."
             )
-        warn("The networks of this manager did not start after its unlock, so Docker is restarted and unlocked again.")
         control(RESTART, deadline)
         unlock(engine, key, deadline)
         restarts += 1

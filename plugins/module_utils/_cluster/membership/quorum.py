@@ -11,8 +11,6 @@ from collections.abc import Sequence
 
 from .model import majority
 
-RECOMMENDED_MAXIMUM = 7
-
 
 def tolerance(managers: int) -> int:
     """Return how many of N managers can fail: (N - 1) / 2."""
@@ -25,21 +23,9 @@ def arithmetic(managers: int, reachable: int) -> str:
 
 
 def spread(zones: Sequence[str]) -> tuple[str, ...]:
-    """Return warnings about the number of managers and their zones. `zones` has the zone of each manager, "" if it is unknown.
-
-    - An even number of managers tolerates no more failures than one manager less.
-    - With more than seven managers, each change waits for more hosts.
-    - If one zone has too many managers, its loss costs the majority. This is only checked if all zones are known.
-    """
+    """Return a warning for each zone whose loss costs the majority. `zones` has the zone of each manager, "" if it is unknown."""
     managers = len(zones)
     warnings = []
-    if managers and managers % 2 == 0:
-        warnings.append(f"{managers} managers tolerate the loss of {tolerance(managers)}, the same as {managers - 1}. Use an odd number.")
-    if managers > RECOMMENDED_MAXIMUM:
-        warnings.append(
-            f"{managers} managers are more than {RECOMMENDED_MAXIMUM}, and each change waits for {majority(managers)} of them. "
-            "Demote some of them."
-        )
     if managers > 1 and all(zones):
         for zone, count in sorted(Counter(zones).items()):
             if managers - count < majority(managers):

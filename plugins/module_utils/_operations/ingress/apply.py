@@ -62,7 +62,7 @@ class IngressWork(ManagerWork[Ingress]):
         self._updated: dict[str, str] = {}
         self._suspended_at: float | None = None
         self._restored_at: float | None = None
-        self._sent = SentUpdates(self, module)
+        self._sent = SentUpdates(self)
         super().__init__(module, WHERE)
 
     def read(self) -> Ingress:

@@ -79,7 +79,7 @@ class NetworksWork(ManagerWork[Networks]):
         self._tested: Mapping[str, Sequence[str]] | None = context.tested_networks
         self._low_vnis = any(vni < MIN_WINDOWS_VNI for item in items for vni in item.values.get("vnis") or ())
         self._host_addresses = parse_host_addresses(module.params)
-        self._sent = SentUpdates(self, module)
+        self._sent = SentUpdates(self)
         super().__init__(module, "networks")
         has_bridges = any(requested_driver(item) == "bridge" for item in items)
         self._host_addresses = with_own_host(self._host_addresses, module.params, self.engine if has_bridges else None)

@@ -60,7 +60,7 @@ class NodeAddressesWork(Reconciliation[StoredNode]):
             join_at(step.call.address, self._folder, self.requested.unlock_key)
             self._take_snapshot()
         elif step.action == "unlock":
-            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline, self._module.warn)
+            unlock_after_restart(self.engine, self.requested.unlock_key, self.deadline)
         else:
             self._start(step)
 

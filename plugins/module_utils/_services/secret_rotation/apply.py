@@ -97,7 +97,7 @@ class ContentsWork(ManagerWork[Contents]):
         self.listed: ServiceList | None = None
         self._ids: dict[str, str] = {}
         self._same: dict[str, bool] = {}
-        self._sent = SentUpdates(self, module)
+        self._sent = SentUpdates(self)
         self._params = module.params
         super().__init__(module, family.plural)
         for item in items:

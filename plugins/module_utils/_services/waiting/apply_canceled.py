@@ -46,9 +46,8 @@ def continued_warning(name: str) -> str:
 class SentUpdates:
     """The updates of services that a module other than `services` has sent, and waits for."""
 
-    def __init__(self, work: ManagerWork[Any], module: Any) -> None:
+    def __init__(self, work: ManagerWork[Any]) -> None:
         self._work = work
-        self._module = module
         self._specs: dict[str, tuple[Document, Document]] = {}
         """The spec of each service (ID) before and after its last update."""
         self._repeats: dict[str, int] = {}
@@ -64,23 +63,17 @@ class SentUpdates:
         if service["ID"] not in self._specs or not found.canceled or found.updating == "rollback_paused":
             return found
         if found.updating == "rollback_completed":
-            progress, has_sent = self._repeat(service, found)
-        else:
-            progress, has_sent = continue_update(self._work, service, found)
-        if has_sent:
-            self._module.warn(
-                f"service {found.name}: Docker canceled the start of a task and stopped the update, so this run has sent it again."
-            )
-        return progress
+            return self._repeat(service, found)
+        return continue_update(self._work, service, found)[0]
 
-    def _repeat(self, service: Document, found: Progress) -> tuple[Progress, bool]:
+    def _repeat(self, service: Document, found: Progress) -> Progress:
         before, after = self._specs[service["ID"]]
         is_changed_by_others = changed_options(before, service["Spec"]) or before["Mode"] != service["Spec"]["Mode"]
         if is_changed_by_others or self._repeats[service["ID"]] >= REPEATS:
-            return found, False
+            return found
         has_sent = _send(self._work, service, after)
         self._repeats[service["ID"]] += int(has_sent)
-        return replace(found, updating="updating"), has_sent
+        return replace(found, updating="updating")
 
 
 def _send(work: ManagerWork[Any], service: Document, spec: Document) -> bool:

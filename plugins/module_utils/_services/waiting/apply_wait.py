@@ -58,7 +58,6 @@ class Waiting:
         self.left_out: list[str] = []
         self.found: list[Progress] = []
         self._stopping = ""
-        self._never_started = ""
         self._logs: dict[str, list[str]] = {}
         self._services: Mapping[str, Document] = {}
 
@@ -95,12 +94,11 @@ class Waiting:
             self._read_log(engine, service)
 
     def removed_tasks(self, engine: Engine, deadline: float, now: float) -> list[str]:
-        """Describe the tasks of removed services that the wait is for. Docker can leave one that never started, so that is a warning."""
+        """Describe the tasks of removed services that the wait is for. Docker can leave one that never started for good."""
         # the API cannot filter by a removed service
         tasks, nodes = tasks_held(engine, [task for task in engine.get("/tasks") or () if task.get("ServiceID") in self._removed])
         is_late = now - self._history.setdefault("removed_at", now) >= min(UNSTARTED_SECONDS, deadline / 2)
         excused = [task for task in tasks if is_late and task["Status"]["State"] not in STARTED_STATES]
-        self._never_started = describe_tasks(excused, self._removed, nodes)
         self._stopping = describe_tasks([task for task in tasks if task not in excused], self._removed, nodes)
         return [f"tasks of removed services have not stopped: {self._stopping}"] if self._stopping else []
 
@@ -180,10 +178,7 @@ class Waiting:
 
     def warnings(self) -> list[str]:
         """Return what the wait has seen that does not fail the run."""
-        warnings = restart_warnings(self.found, self._history)
-        if self._never_started:
-            warnings.append(f"Docker still lists tasks of removed services that never started: {self._never_started}.")
-        return warnings
+        return restart_warnings(self.found, self._history)
 
     def undone(self, updated: Collection[str]) -> list[Progress]:
         """Return the services that do not run as requested, with those that Docker has rolled back."""

@@ -17,7 +17,6 @@ class Manager:
 
     def __init__(self, monkeypatch, lost, has_leader=True):
         self.events = []
-        self.warnings = []
         monkeypatch.setattr(apply_unlock, "NETWORKS_START_WITHIN", 0)
         monkeypatch.setattr(apply_unlock, "listens", lambda *_: self.events.count("unlock") > lost)
         monkeypatch.setattr(apply_unlock, "own_membership", lambda _: SimpleNamespace(live_manager=has_leader))
@@ -28,7 +27,7 @@ class Manager:
         self.events.append("unlock")
 
     def unlock(self):
-        apply_unlock.unlock_after_restart(self, "key", 120, self.warnings.append)
+        apply_unlock.unlock_after_restart(self, "key", 120)
 
 
 @pytest.mark.parametrize("lost", [0, 1, 3])
@@ -36,7 +35,6 @@ def test_docker_restarts_until_the_networks_start(monkeypatch, lost):
     manager = Manager(monkeypatch, lost)
     manager.unlock()
     assert manager.events == ["unlock", *["restart", "unlock"] * lost]
-    assert len(manager.warnings) == lost
 
 
 def test_a_manager_whose_networks_never_start_is_an_error_and_stays_unlocked(monkeypatch):

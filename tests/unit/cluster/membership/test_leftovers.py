@@ -91,7 +91,7 @@ def test_a_leave_restarts_docker_only_if_it_keeps_something(monkeypatch: pytest.
     (leave,) = work.plan(HostMembership(Membership("error"))).steps
     work.apply(leave)
     assert ran == commands
-    assert [RESTARTS in warning for warning in warnings] == [True] * len(commands)
+    assert warnings == []
 
 
 @pytest.mark.parametrize(

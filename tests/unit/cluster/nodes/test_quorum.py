@@ -12,7 +12,7 @@ def zone_warning(zone: str, count: int, managers: int, left: int, majority: int)
     return f"{count} of {managers} managers are in zone {zone}. If this zone fails, the swarm loses its majority: {numbers}."
 
 
-@pytest.mark.parametrize("zones", ["", "a", "abc", "aabbc", "aabbccd", ["", "", ""], ["a", "a", ""]])
+@pytest.mark.parametrize("zones", ["", "a", "abc", "aabbc", "aabbccd", "abcdeabcd", ["", ""], ["", "", ""], ["a", "a", ""]])
 def test_no_warning_for_well_spread_managers_and_unknown_zones(zones: str) -> None:
     assert spread(list(zones)) == ()
 
@@ -20,19 +20,10 @@ def test_no_warning_for_well_spread_managers_and_unknown_zones(zones: str) -> No
 @pytest.mark.parametrize(
     ("zones", "warnings"),
     [
-        (["", ""], ("2 managers tolerate the loss of 0, the same as 1. Use an odd number.",)),
         ("aab", (zone_warning("a", 2, 3, 1, 2),)),
         ("aaabc", (zone_warning("a", 3, 5, 2, 3),)),
-        (
-            "aabb",
-            (
-                "4 managers tolerate the loss of 1, the same as 3. Use an odd number.",
-                zone_warning("a", 2, 4, 2, 3),
-                zone_warning("b", 2, 4, 2, 3),
-            ),
-        ),
-        ("abcdeabcd", ("9 managers are more than 7, and each change waits for 5 of them. Demote some of them.",)),
+        ("aabb", (zone_warning("a", 2, 4, 2, 3), zone_warning("b", 2, 4, 2, 3))),
     ],
 )
-def test_warning_for_a_bad_number_or_spread_of_managers(zones: str, warnings: tuple[str, ...]) -> None:
+def test_warning_for_a_bad_spread_of_managers(zones: str, warnings: tuple[str, ...]) -> None:
     assert spread(list(zones)) == warnings

@@ -37,8 +37,10 @@ def test_the_old_node_of_a_moved_host_has_lost_no_data(run_module, engine):
     assert not warnings(run_module, engine, {"id": "old", "state": "absent", "_away": "rejoin"})
 
 
-def test_a_moving_manager_does_not_make_the_number_even(run_module, engine):
+def test_a_moving_manager_does_not_leave_its_zone_for_good(run_module, engine):
     for name in ("m2", "m3"):
         add(engine, name, "manager", "ready", {})
-    assert "Use an odd number" in warnings(run_module, engine, {"id": "m3", "role": "worker"})
+    for node_id, node in engine.managed().nodes.items():
+        node["Spec"]["Labels"] = {"zone": node_id}
+    assert "If this zone fails" in warnings(run_module, engine, {"id": "m3", "role": "worker"})
     assert not warnings(run_module, engine, {"id": "m3", "role": "worker", "_away": "rejoin"})

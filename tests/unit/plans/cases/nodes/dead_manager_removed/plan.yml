@@ -13,8 +13,6 @@ steps:
   - action: remove
     description: remove node node2 (4g5lpt1ajdmvh5cvtbx2gc8sr)
     call: DELETE /nodes/4g5lpt1ajdmvh5cvtbx2gc8sr
-warnings:
-  - 2 managers tolerate the loss of 0, the same as 1. Use an odd number.
 gone:
   - node2
 after: {}

@@ -21,8 +21,6 @@ steps:
       Role: worker
       Availability: active
     awaits: demoted:w6tr3fmbb2z1gp6wq4ygti0eh
-warnings:
-  - 2 managers tolerate the loss of 0, the same as 1. Use an odd number.
 gone: []
 after:
   node1:
