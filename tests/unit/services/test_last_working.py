@@ -79,8 +79,8 @@ def test_after_a_day_an_unverified_release_has_worked(shop, tag, image):
 
 
 @pytest.mark.parametrize("mark", ["paused", "unverified"])
-@pytest.mark.parametrize(("days", "returns"), [(0, True), (90, False)])
-def test_an_outage_brings_back_the_earlier_build_only_on_the_day_of_the_release(shop, mark, days, returns):
+@pytest.mark.parametrize("days", [0, 90])
+def test_an_outage_brings_back_no_earlier_build(shop, mark, days):
     shop.entry, shop.options = {"check_image": True}, {"_compare_tags": True}
     builds = []
     for build in ("one", "two"):
@@ -95,7 +95,7 @@ def test_an_outage_brings_back_the_earlier_build_only_on_the_day_of_the_release(
     shop.wait(days=days)
     swarm.tasks[-1]["Status"].update(State="failed", Err="task: non-zero exit (1)")
     shop.deploy("1")
-    assert builds[0] != builds[1] and image_of(shop.document()["Spec"]) == builds[0 if returns else 1]
+    assert builds[0] != builds[1] and image_of(shop.document()["Spec"]) == builds[1]
 
 
 @pytest.mark.parametrize(

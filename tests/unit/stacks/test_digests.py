@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.old_formats.images import DEPLOYED_LABEL
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks
+from fakes import documents
 from fakes.refusal import Refusal
 
 from .test_releases import AFTER_MIGRATION, REGISTRY, WEB, Json, Shop, shop
@@ -114,18 +115,105 @@ def test_site_deploys_a_mended_build_if_none_has_worked(shop: Shop) -> None:
     assert shop.images() == {"shop_web": mended}
 
 
-@pytest.mark.parametrize("way", ["site", "restart", "revert"])
-def test_after_a_failed_deploy_other_runs_use_the_last_build_that_worked(shop: Shop, way: str) -> None:
+def test_site_gives_a_database_that_has_never_worked_no_other_build(shop: Shop) -> None:
+    shop.options = {"_compare_tags": False}
+    define(shop, db=DATABASE)
+    first = push(shop, "crashes")
+    shop.engine.managed().failing[first] = 1
+    assert shop.apply()["failed"]
+    push(shop, "two")
+    assert shop.apply()["failed"] and shop.images() == {"shop_db": first}
+
+
+@pytest.mark.parametrize("way", ["site", "restart"])
+def test_after_a_failed_deploy_other_runs_keep_its_build(shop: Shop, way: str) -> None:
+    push(shop, "one")
+    shop.deploy("latest")
+    failed = push(shop, "crashes")
+    shop.engine.managed().failing[failed] = 1
+    assert shop.apply("latest")["failed"]
+    push(shop, "three")
+    shop.options = {"_compare_tags": False}
+    result = restart(shop) if way == "restart" else shop.apply("latest")
+    assert result["failed"] and shop.images() == {"shop_web": failed}
+
+
+def test_site_returns_to_the_tag_that_worked_with_the_build_that_worked(shop: Shop) -> None:
     working = push(shop, "one")
     shop.deploy("latest")
     shop.engine.managed().failing.update({push(shop, "crashes"): 1, f"{REGISTRY}/web:2": 1})
-    assert shop.apply("2" if way == "revert" else "latest")["failed"]
+    assert shop.apply("2")["failed"]
     shop.options = {"_compare_tags": False}
-    if way == "restart":
-        assert not run_services(shop, {"name": "shop_web", "stack": "shop", "force": True}, _compare_tags=True)["failed"]
-    else:
-        shop.deploy("latest")
+    shop.deploy("latest")
     assert shop.images() == {"shop_web": working}
+
+
+@pytest.mark.parametrize("has_digest", [True, False])
+def test_a_restart_after_a_failed_first_start_keeps_the_build(shop: Shop, has_digest: bool) -> None:
+    first = push(shop, "one")
+    define(shop, web={"image": first if has_digest else LATEST})
+    shop.engine.managed().failing[first] = 1
+    assert shop.apply()["failed"]
+    shop.engine.managed().failing.clear()
+    push(shop, "two")
+    assert not restart(shop)["failed"] and shop.images() == {"shop_web": first}
+
+
+def crash_the_worker(shop: Shop, monkeypatch: pytest.MonkeyPatch, *images: str) -> None:
+    """Let the worker exit with these builds, unless it has a variable."""
+    start_task = documents.start_task
+
+    def start(task: Json, code: int | None = None) -> None:
+        container = task["Spec"]["ContainerSpec"]
+        is_worker = shop.engine.managed().services[task["ServiceID"]]["Spec"]["Name"] == "shop_worker"
+        start_task(task, 1 if is_worker and container["Image"] in images and not container.get("Env") else code)
+
+    monkeypatch.setattr(documents, "start_task", start)
+
+
+@pytest.mark.parametrize("before", ["an earlier build", "an earlier tag", "only web", "nothing"])
+def test_site_mends_one_service_of_a_stack_with_the_build_of_the_others(shop: Shop, monkeypatch: pytest.MonkeyPatch, before: str) -> None:
+    push(shop, "one")
+    old = {"image": f"{REGISTRY}/web:1"}
+    earlier = {"an earlier build": {"web": APP, "worker": APP}, "an earlier tag": {"web": old, "worker": old}, "only web": {"web": APP}}
+    if before in earlier:
+        define(shop, **earlier[before])
+        shop.deploy()
+    second = push(shop, "two")
+    crash_the_worker(shop, monkeypatch, second)
+    define(shop, web=APP, worker=APP)
+    assert shop.apply()["failed"]
+    push(shop, "three")
+    shop.options = {"_compare_tags": False}
+    define(shop, web=APP, worker={**APP, **CHANGE})
+    shop.deploy()
+    assert shop.images() == {"shop_web": second, "shop_worker": second}
+
+
+def test_site_gives_a_migration_the_mended_build_of_an_application_that_has_never_worked(
+    shop: Shop, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shop.options = {"_compare_tags": False}
+    crash_the_worker(shop, monkeypatch, push(shop, "crashes"))
+    define(shop, worker={**APP, **AFTER_MIGRATION}, migrate=JOB)
+    assert shop.apply()["failed"]
+    mended = push(shop, "mended")
+    shop.deploy()
+    assert shop.images() == {"shop_worker": mended, "shop_migrate": mended}
+
+
+def test_a_service_that_returns_to_a_tag_gets_the_build_that_its_stack_has(shop: Shop) -> None:
+    push(shop, "one")
+    define(shop, web=APP, worker=APP)
+    shop.deploy()
+    second = push(shop, "two")
+    shop.engine.managed().failing[f"{REGISTRY}/web:2"] = 1
+    define(shop, web=APP, worker={"image": f"{REGISTRY}/web:2"})
+    assert shop.apply()["failed"]
+    shop.options = {"_compare_tags": False}
+    define(shop, web=APP, worker=APP)
+    shop.deploy()
+    assert shop.images() == {"shop_web": second, "shop_worker": second}
 
 
 def test_site_gives_another_tag_its_newest_build_although_an_earlier_one_has_worked(shop: Shop) -> None:
@@ -227,6 +315,10 @@ def store(shop: Shop, name: str, image: str, labeled: str = "", **placement: obj
 
 def run_services(shop: Shop, *entries: Json, **options: object) -> Json:
     return shop.run_module("services", shop.engine, {"services": list(entries), "registries": [shop.login], **options})
+
+
+def restart(shop: Shop) -> Json:
+    return run_services(shop, {"name": "shop_web", "stack": "shop", "force": True}, _compare_tags=True, wait_timeout=10)
 
 
 @DEPLOY_AND_SITE

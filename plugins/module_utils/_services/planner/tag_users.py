@@ -16,7 +16,7 @@ from ..._base.core.table import Document, write
 from ..local_data.database_mounts import Files
 from ..registries.builds import TagUser, deployed_digest
 from ..spec.image_names import image_name_of, image_of
-from ..spec.model import SERVICE
+from ..spec.model import SERVICE, is_job
 from ..spec.spec import service_spec
 from .model import RequestedServices, Services
 
@@ -32,21 +32,18 @@ def find_tag_users(requested: RequestedServices, found: Services, following: Col
     services = {service.name: service for service in found.items}
     users = []
     for entry in requested.items:
-        service = services.get(entry.name)
         image = tag_of(entry)
-        # a restart must not replace the last tasks that work with a build that has failed
-        if service and entry.name in failing and entry.name in requested.force and "image" not in entry.values:
-            image = ImageName(image_name_of(service.document["Spec"]).name)
         if image and entry.name not in requested.untested:
-            user = _user(entry, image, service, found, entry.name in failing)
+            user = _user(entry, image, services.get(entry.name), found, entry.name in failing)
             users.append(replace(user, follows=entry.name in following))
-    if all(user.has_tag or user.worked for user in users):
+    if all(user.has_tag and not user.never_worked for user in users):
         return users
+    users = _with_jobs_following(users, services)
     decided = {entry.name for entry in requested.items if entry.state == "absent" or "image" in entry.values}
     others = [service for service in found.items if service.name not in decided and stack_of(service.document)]
-    peers = [_user(Item(other.name), image_name_of(other.document["Spec"]), other, found, other.name in failing) for other in others]
+    peers = [_user(Item(other.name), image_name_of(other.document["Spec"]), other, found, False) for other in others]
     shared = _shared_builds([*users, *peers], services)
-    return [user if user.has_tag or user.worked else replace(user, worked=shared.get(_group(user), "")) for user in users]
+    return [_with_shared(user, shared.get(_group(user), "")) for user in users]
 
 
 def _user(entry: Item, image: ImageName, service: Item | None, found: Services, is_failing: bool) -> TagUser:
@@ -59,18 +56,29 @@ def _user(entry: Item, image: ImageName, service: Item | None, found: Services, 
     current = image_name_of(spec)
     working = found.worked.get(entry.name, spec)
     if current.tag != image.tag:
-        return replace(user, worked=_build_of(working, image))
+        return replace(user, kept=_build_of(working, image))
     user = replace(user, has_tag=True, deployed=current.digest, labeled="" if current.digest else deployed_digest(spec))
-    if working is None:
-        # a database that runs can already have data, although its checks have not passed
-        never_worked = is_failing or not database
-        return replace(user, never_worked=never_worked, worked="" if never_worked else current.digest)
-    # a release that runs, or still starts, only waits for its verification
-    if not is_failing:
-        return replace(user, worked=current.digest)
-    if image_name_of(working).tag != image.tag:
-        return replace(user, never_worked=not database, worked=current.digest if database else "")
-    return replace(user, worked=_build_of(working, image) or current.digest)
+    # after an earlier tag, a release that runs or still starts only waits for its verification
+    never_worked = working is None or (is_failing and image_name_of(working).tag != image.tag)
+    if never_worked and not database:
+        return replace(user, never_worked=True)
+    return replace(user, kept=current.digest)
+
+
+def _with_jobs_following(users: Sequence[TagUser], services: Mapping[str, Item]) -> list[TagUser]:
+    """A job does not show that a build works, so it must not hold its stack on one that has never worked."""
+    groups = {_group(user) for user in users if user.stack and user.never_worked}
+    jobs = {name for name, service in services.items() if is_job(service.document)}
+    return [replace(user, kept="", never_worked=True) if user.name in jobs and _group(user) in groups else user for user in users]
+
+
+def _with_shared(user: TagUser, shared: str) -> TagUser:
+    """Give the build of its group to a service that is new to the tag, or that has never worked in its stack."""
+    if not shared:
+        return user
+    if user.stack and not user.is_database and (user.never_worked or not user.has_tag):
+        return replace(user, kept=shared, never_worked=False)
+    return user if user.has_tag or user.kept else replace(user, kept=shared)
 
 
 def _build_of(spec: Document | None, image: ImageName) -> str:
@@ -96,6 +104,7 @@ def _group(user: TagUser) -> tuple[str, str, bool]:
 
 
 def _shared_builds(users: Sequence[TagUser], services: Mapping[str, Item]) -> dict[tuple[str, str, bool], str]:
-    """Return the build of each group: that of the service with the latest update."""
-    working = [user for user in users if user.worked]
-    return {_group(user): user.worked for user in sorted(working, key=lambda user: services[user.name].version)}
+    """Return the build of each group: that of the service with the latest update, and rather of one that has the tag now."""
+    keeping = [user for user in users if user.kept]
+    keeping.sort(key=lambda user: (user.has_tag, services[user.name].version))
+    return {_group(user): user.kept for user in keeping}

@@ -5,7 +5,9 @@
 """Which build a tag means.
 
     a deploy, or `force`    an application gets the newest build, and a database keeps its own
-    any other run           the last one that worked, or the newest one if none has
+    any other run           a service keeps its build, and an application of which none has worked gets the newest one
+
+A return to the tag of the last release that worked gets the build of that release. The services of a stack with one tag share one build.
 
 Only the digest in its image proves which build a service runs. Without one, each new task pulls the newest build, so a release stores
 that one. The label of a version 1.x only shows whether the tag has moved since.
@@ -42,8 +44,8 @@ class TagUser:
     """The digest in the image of the service."""
     labeled: str = ""
     """Without that one, the digest that the tag had at its last deploy."""
-    worked: str = ""
-    """The last build that worked: in this service, or for one that is new to the tag, in the others of its stack."""
+    kept: str = ""
+    """The build unless it gets the newest one: its own, that of the release to which it returns, or that of its stack."""
     never_worked: bool = False
 
     @property
@@ -53,7 +55,7 @@ class TagUser:
     @property
     def asks(self) -> bool:
         """Whether the choice, or what the run says about it, depends on the registry."""
-        return self.wants_newest or (self.follows and self.has_tag) or (self.starts_tasks and not self.worked)
+        return self.wants_newest or (self.follows and self.has_tag) or (self.starts_tasks and not self.kept)
 
 
 @dataclass(frozen=True)
@@ -74,8 +76,8 @@ def choose(user: TagUser, answer: Answer | None, on_nodes: str = "") -> Choice:
         is_running = newest == user.deployed or (newest == user.labeled and not user.starts_tasks)
         return Choice("" if is_running else newest)
     doubt = _doubt(user, answer) if answer else None
-    if user.worked:
-        return Choice("" if user.worked == user.deployed else user.worked, doubt=doubt, note=_why_it_stays(user, user.worked, newest))
+    if user.kept:
+        return Choice("" if user.kept == user.deployed else user.kept, doubt=doubt, note=_why_it_stays(user, user.kept, newest))
     if user.deployed or not user.starts_tasks:
         return Choice(doubt=doubt, note=_why_it_stays(user, user.deployed or user.labeled, newest))
     digest = newest or on_nodes

@@ -116,10 +116,10 @@ class Images:
 
     def _without_lost_build(self, user: TagUser, service: Item | None) -> TagUser:
         """Forget an earlier build that a node can no longer get, since the run would refuse the return to it."""
-        if service is None or user.wants_newest or user.worked in ("", user.deployed):
+        if service is None or user.wants_newest or user.kept in ("", user.deployed):
             return user
-        is_lost = self._pulls().lost_build(user.image.with_digest(user.worked), service.values)
-        return replace(user, worked=user.deployed) if is_lost else user
+        is_lost = self._pulls().lost_build(user.image.with_digest(user.kept), service.values)
+        return replace(user, kept=user.deployed) if is_lost else user
 
     def tested(self, requested: RequestedServices, plan: Plan[Services]) -> Plan[Services]:
         """Return the plan with what the registries say about its images and credentials."""
