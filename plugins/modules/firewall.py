@@ -344,11 +344,14 @@ steps:
   elements: dict
 """
 
+import os
+
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import AnsibleModule, run_reading
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import FirewallContext
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcile import run
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply import build, options
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_demotion import build_demotion
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_limits import build_limits, can_limit, check_limits
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_rollback import Confirmation
 
@@ -362,6 +365,12 @@ def main() -> None:
     )
     if module.params["state"] == "confirmed":
         run(module, lambda _module: Confirmation(Host()))
+    elif FirewallContext.of(module.params).only_demotion:
+        # a user in the group docker can demote a node, but cannot read its rules
+        if os.geteuid() == 0:
+            run(module, build_demotion)
+        else:
+            run_reading(module, lambda _module: {})
     elif not FirewallContext.of(module.params).only_limits:
         run(module, build)
     elif can_limit(module.params, Host()):

@@ -122,10 +122,11 @@ def _managers_without_leader(cluster: Cluster) -> Iterator[HostProblem]:
     for swarm, hosts in swarms.items():
         locked = [host.name for host in cluster.hosts if host.membership.state == "locked" and host.swarm == swarm]
         if not locked or not set(locked) <= set(unlockable(cluster)):
-            yield _leaderless_swarm(hosts, locked)
+            workers = [host for host in cluster.hosts if host.membership.role == "worker" and host.swarm == swarm]
+            yield _leaderless_swarm(hosts, locked, workers)
 
 
-def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str]) -> HostProblem:
+def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str], workers: Sequence[ReportedHost]) -> HostProblem:
     """Return the problem of a swarm without a leader. `hosts` are its managers that answer, `locked` those that are locked."""
     managers = max((host.membership for host in hosts), key=lambda membership: len(membership.managers)).managers
     answering = {host.membership.node_addr for host in hosts}
@@ -141,6 +142,11 @@ def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str]) -> H
         f"the swarm has lost its majority, so it has no leader: {count} of {len(managers)} managers answer "
         f"({', '.join(host.name for host in hosts)}), and a majority is {needed}. These do not answer: {', '.join(missing)}"
     )
+    silent = {host_part(address) for address in missing}
+    demoted = [host.name for host in workers if host.membership.node_addr in silent]
+    if len(managers) - len(demoted) < needed:
+        reason += f". These demoted hosts still count as managers, and cannot vote: {', '.join(demoted)}"
+        return HostProblem(QUORUM_LOST, hosts[0].name, reason, f"Run the playbook recover with `-e recover_node={hosts[0].name}`")
     unlock = f"Unlock {', '.join(locked)}. " if locked else ""
     return HostProblem(QUORUM_LOST, hosts[0].name, reason, f"{unlock}{START_MANAGERS}, then run again. {RECOVER}")
 

@@ -249,7 +249,7 @@ def _document(node: Mapping[str, Any]) -> Json:
         "ID": node["id"],
         "Version": {"Index": 0},
         "Spec": {"Role": node["role"], "Availability": node["availability"], "Labels": node["labels"]},
-        "Description": {"Hostname": node["hostname"]},
+        "Description": {"Hostname": node["hostname"], "Engine": {"EngineVersion": node.get("engine_version")}},
         "Status": {"State": node["state"]},
         **manager,
     }

@@ -21,6 +21,15 @@
 - name: Complete the demotions
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/demoted.yml"
 
+# Behind an open port, a node that waits for its certificate can join Raft again, and cost the swarm its majority.
+- name: Close 2377/tcp on the demoted nodes
+  ansible.builtin.include_role:
+    name: meshwork.swarm.firewall
+    tasks_from: management_port
+    apply:
+      tags: [always]
+  when: nodes_choice.leaving | length > 0 and not ansible_check_mode
+
 - name: Wait for the new workers
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/after_demotions.yml"
 

@@ -77,6 +77,11 @@ class Swarm:
     def change_firewall(self, host, options):
         own = self.hosts[host]
         limits = {int(limit["port"]) for limit in options.get("published", ())}
+        if options.get("_only_demotion"):
+            if MANAGEMENT in own["ports"]:
+                own["ports"].remove(MANAGEMENT)
+                yield "update", "close the port of managers"
+            return
         if options.get("_only_limits"):
             if lacks := sorted(limits.difference(own["limits"])):
                 own["limits"] = sorted({*own["limits"], *lacks})

@@ -327,10 +327,10 @@ CHANGES = {
     "a demotion": Row(
         Change(was="manager"),
         {
-            **dict.fromkeys(("site", "tag nodes"), both(is_a("worker"), opens(MANAGEMENT, "m1"))),
+            **dict.fromkeys(("site", "tag nodes", "role nodes"), both(is_a("worker"), opens(MANAGEMENT, "m1"))),
             "only w2": Says("w2: after its demotion, this run would have no manager. Add m1 to --limit."),
             # the port stays open for the peers, and has no listener
-            **dict.fromkeys(("role nodes", "without firewall"), is_a("worker")),
+            "without firewall": is_a("worker"),
             **dict.fromkeys(("firewall", "cluster", "only m1"), unchanged),
         },
     ),

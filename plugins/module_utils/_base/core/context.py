@@ -111,6 +111,7 @@ class FirewallContext(Context):
     can_install: bool = False  # the caller installs missing packages
     can_restart: bool = False  # the caller restarts Docker if its rules stay lost
     leaving: Sequence[Values] = ()  # the ports that keep their limits for now
+    only_demotion: bool = False
     only_limits: bool = False
     without_swarm: bool = False  # act whether or not the host is in a swarm
 

@@ -12,6 +12,8 @@ BINDS_MESH_PORTS = (29, 8)
 """From this version on, the routing mesh gives up on all ports of a service if one is in use, at any address (moby/moby#53118)."""
 FOLLOWS_FIREWALLD = (29, 9, 3)
 """From this version on, Docker restores its rules when firewalld starts (moby: dbusConnectionChanged)."""
+CALLS_PRESENT_MANAGERS = (29, 10)
+"""From this version on, a node brings a restarted manager back into the gossip, also a promoted one (moby/moby#53715)."""
 SHARES_MACVLAN_PARENTS = (27,)
 """From this version on, several macvlan networks can have one parent interface (moby/moby#47318)."""
 CHECKS_IPVLAN_FLAG = (23,)

@@ -58,13 +58,17 @@ class Membership:
         """Return manager or worker; empty outside a swarm.
 
         A manager without a majority is still in its own list of managers. A locked manager and a node with an expired certificate have no
-        such list, so the role is read from the certificate.
+        such list, so the role is read from the certificate. A demoted node can stay in the list with the certificate of a worker.
         """
         if self.state == "inactive" or not self.node_id:
             return ""
         if self.state != "active" and self.certificate:
             return self.certificate.role
-        return "manager" if self.control or self.node_id in dict(self.managers) else "worker"
+        if self.control:
+            return "manager"
+        if self.certificate and self.certificate.role == "worker":
+            return "worker"
+        return "manager" if self.node_id in dict(self.managers) else "worker"
 
     @property
     def live_manager(self) -> bool:
@@ -75,7 +79,8 @@ class Membership:
     def live_worker(self) -> bool:
         """Return whether the host runs as a worker. A demoted node can start its manager again while it has the certificate of one."""
         is_certified = not self.certificate or self.certificate.role == "worker"
-        return self.state == "active" and self.role == "worker" and is_certified and not self.error
+        is_listed = self.node_id in dict(self.managers)
+        return self.state == "active" and self.role == "worker" and is_certified and not is_listed and not self.error
 
 
 def read_membership(
@@ -164,10 +169,12 @@ def read_shown_membership(shown: Mapping[str, Any], clock: float | None = None, 
     names = ("state", "node_id", "node_addr", "cluster_id", "error", "hostname", "engine_version")
     texts: dict[str, Any] = {name: str(shown[name]) for name in names}
     managers = tuple(("", str(address)) for address in shown["managers"])
+    # a demoted node stops its manager before it gets the certificate of a worker
+    is_demoted = texts["state"] == "active" and not texts["error"] and not shown["live_manager"]
     return Membership(
         **texts,
         # also for a manager without a majority: its error shows that it is not live
-        control=shown["role"] == "manager",
+        control=shown["role"] == "manager" and not is_demoted,
         restart_needed=bool(shown.get("restart_needed")),
         managers=managers,
         listen_addr=str(shown["listen_addr"]),

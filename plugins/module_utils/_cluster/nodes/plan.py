@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.engine_changes import CALLS_PRESENT_MANAGERS
 from ..._base.core.errors import InvalidEntry, about
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
@@ -21,6 +22,7 @@ from .model import (
     INVENTORY_NAME,
     NODE,
     Nodes,
+    engine_of,
     has_rejoined,
     hostname,
     is_stale,
@@ -161,12 +163,18 @@ def plan_nodes(requested: RequestedNodes, found: Nodes) -> Plan[Nodes]:
     # these numbers hold only for managers that all work, and a choice that the user has made needs no reminder
     if requested.rejoins or any(manager(node) and not reachable(node) for node in after) or not _changes_managers(requested, found, after):
         warnings.clear()
-    if (demoting or requested.demoted_later) and len(managers) == 1 and len(after) > 1:
+    if (demoting or requested.demoted_later) and len(managers) == 1 and _can_miss(managers[0], after):
         warnings.append(LAST_MANAGER)
     if not requested.rejoins:
         warnings += _lost_data(removed)
     warnings += _unknown_hostnames(requested, found)
     return Plan(found, after, tuple(steps), tuple(problems), tuple(warnings), faults=tuple(_workers_in_raft(requested, found)))
+
+
+def _can_miss(last: Item, nodes: Nodes) -> bool:
+    """Return whether the other nodes can miss the last manager after its restart. One node that calls it is enough."""
+    others = [engine_of(node) for node in nodes if node.id != last.id and ready(node)]
+    return bool(others) and max(others) < CALLS_PRESENT_MANAGERS
 
 
 def _workers_in_raft(requested: RequestedNodes, found: Nodes) -> Iterator[Problem]:

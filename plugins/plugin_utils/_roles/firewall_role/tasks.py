@@ -189,6 +189,15 @@ def apply_firewall_rules(run: Run) -> Json:
     return with_kept_limits(run, rule_options(run))
 
 
+@module_task()
+def close_management_port(run: Run) -> Json | None:
+    """Return the options for a host that the role nodes has demoted. The variables of the role firewall can be out of its sight."""
+    given = run.own.options("firewall", "role", "confirm_within")
+    if given.get("role") == "manager" or "firewall" in run.skipped_tags:
+        return None
+    return {**given, "role": "worker", "peers": run.hosts.peers, "_only_demotion": True}
+
+
 def after_closed_ports(run: Run, result: Json) -> Json:
     """Return whether a port is still `closing` on the host."""
     return {"changed": False, "closing": bool(closing_limits(run, run.host, result))}

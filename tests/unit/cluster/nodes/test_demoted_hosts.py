@@ -7,7 +7,11 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.certificate import Certificate
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import read_membership
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import (
+    read_membership,
+    read_shown_membership,
+    show_membership,
+)
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import list_demoted_restarts
 from fakes.engine import FakeEngine
 from fakes.module import Runner
@@ -69,3 +73,12 @@ def test_a_worker_that_has_joined_raft_again_is_a_fault(run_module: Runner, reac
     assert (f"docker node promote {worker['ID']} && docker node demote {worker['ID']}" in result.get("msg", "")) is is_fault
     removal = run_module("nodes", engine, {"nodes": [{"id": worker["ID"], "role": "worker", "_away": "removal"}]})
     assert not removal.get("failed")
+
+
+@pytest.mark.parametrize("state", ["active", "error"])
+@pytest.mark.parametrize("certified", ["manager", "worker"])
+def test_a_demoted_host_that_still_lists_itself_is_no_live_manager(state, certified):
+    """Otherwise a run takes it for the manager of another swarm, and recover refuses."""
+    shown = show_membership(seen(state, certified, listed=True))
+    assert shown["role"] == certified
+    assert not read_shown_membership(shown).live_manager

@@ -13,6 +13,7 @@ hosts:
     info/membership/state: locked
     info/membership/role: manager
     info/membership/managers: []
+    info/host/certificate/role: manager
 problems:
   - 'node1: the swarm has lost its majority, so it has no leader: 1 of 2 managers answer (node1), and a majority is 2. These do not
     answer: 10.97.0.12:2377. Unlock node2. Start the other managers, or let them reach each other over 2377/tcp, then run again. If

@@ -1,0 +1,8 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Close the port of managers, and keep all other rules
+  meshwork.swarm.firewall:
+    _phase: close_management_port
+  when: nodes_demoted
