@@ -32,12 +32,18 @@ def plan_scaling(run: Run) -> Json:
         raise SwarmError(f"scale_services: no services are given. Set the services and their replicas, for example {example}.")
     services = [{"name": name, "replicas": count} for name, count in replicas.items()]
     backups = backups_option(run.own, omits_restores="volume_backups" not in run.skipped_tags)
-    if problems := address_problems(run, replicas):
-        return {"problems": problems}
     return {"services": services, **backups, **run.own.options("services", "wait_timeout")}
 
 
 @decision()
 def find_scaled_volumes(run: Run) -> Json:
-    """Return the same for the playbook scale, whose entries have no mounts."""
-    return volume_nodes(run, run.info_of(run.live_manager).get("services", ()))
+    """Return the nodes with the volumes of the services, whose entries have no mounts. More tasks also need free addresses."""
+    services = run.info_of(run.live_manager).get("services", ())
+    current = {service["name"]: service.get("replicas") or 0 for service in services}
+    growing = {}
+    for entry in run.result(SCALE_PLAN).get("services", ()):
+        if str(entry["replicas"]).isdigit() and int(entry["replicas"]) > current.get(entry["name"], 0):
+            growing[entry["name"]] = int(entry["replicas"])
+    if problems := address_problems(run, growing):
+        return {"problems": problems}
+    return volume_nodes(run, services)

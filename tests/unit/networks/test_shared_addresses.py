@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.network_checks.checks_networks import check_node_local_networks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import plan_scaling
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.scale import find_scaled_volumes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_INFO
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.fixed_addresses import address_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
@@ -74,9 +74,12 @@ def test_a_second_task_for_the_address_is_refused(services: list[Json], words: s
     assert BY_NAME["services"].options.problems(run) == [problem]
 
 
-def test_scale_gives_the_address_no_second_task() -> None:
-    assert "service dns has 2 replicas" in plan_scaling(site(FIXED, service("dns"), scale_services={"dns": 2}))["problems"][0]
-    assert plan_scaling(site(FIXED, service("dns"), scale_services={"dns": 0}))["services"] == [{"name": "dns", "replicas": 0}]
+@pytest.mark.parametrize(("current", "replicas", "is_refused"), [(1, 2, True), (1, 0, False), (0, 1, False), (3, 2, False)])
+def test_scale_gives_the_address_no_second_task(current: int, replicas: int, is_refused: bool) -> None:
+    dns = service("dns", update_config={"order": "start-first"})
+    run = site(FIXED, dns, scale_plan={"services": [{"name": "dns", "replicas": replicas}]})
+    run.info_of(run.live_manager)["services"] = [{"name": "dns", "replicas": current}]
+    assert ["service dns has 2 replicas" in problem for problem in find_scaled_volumes(run).get("problems", ())] == [True] * is_refused
 
 
 @pytest.mark.parametrize(("ip_range", "replicas", "found"), [("/32", 1, []), ("/32", 2, ["F81"]), ("/31", 1, ["F81"])])

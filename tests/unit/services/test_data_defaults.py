@@ -55,7 +55,7 @@ def test_replicas_do_not_split_a_folder(swarm):
         mount("/var/run/docker.sock", "/var/run/docker.sock"),
         mount("/srv/logs", "/var/log/nginx"),
         mount("logs", "/var/log/nginx"),
-        mount("uploads", "/uploads", **NFS) | {"labels": {CONCURRENT: "uploads"}},
+        mount("uploads", "/uploads", **NFS),
     ],
     ids=["read-only", "settings", "socket", "folder of logs", "volume of logs", "share"],
 )
@@ -83,15 +83,10 @@ def test_a_new_secret_does_not_drop_an_anonymous_volume(swarm):
     assert_refused(swarm.run("secrets", secrets=[{"name": "key", "content": "two"}]), "anonymous volume")
 
 
-def test_a_new_secret_starts_no_second_writer_on_a_share(swarm):
-    swarm.engine.volumes["db"] = {"Name": "db", "Driver": "local", "Options": NFS["driver_opts"]}
+def test_a_new_secret_starts_no_second_writer_on_the_disk_of_a_plugin(swarm):
+    swarm.engine.volumes["db"] = {"Name": "db", "Driver": "disks"}
     swarm.run("secrets", secrets=[{"name": "key", "content": "one"}])
-    swarm.create(
-        WEB
-        | mount("db", "/data")
-        | START_FIRST
-        | {"secrets": [{"source": "key"}], "replicas": 2, "placement": {"replicas_max_per_node": 1}}
-    )
+    swarm.create(WEB | mount("db", "/data") | START_FIRST | {"secrets": [{"source": "key"}]})
     assert_refused(swarm.run("secrets", secrets=[{"name": "key", "content": "two"}]), "an old and a new task can write")
 
 

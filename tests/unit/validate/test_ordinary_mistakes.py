@@ -274,12 +274,28 @@ def test_what_the_first_release_would_refuse_is_not_valid(options: str, text: st
 @pytest.mark.parametrize(
     ("options", "is_refused"),
     [
-        ("mounts: ['/srv/uploads:/uploads']", True),
-        ("mounts: ['/srv/uploads:/uploads'], labels: {meshwork.swarm.shared: /uploads}", False),
-        ("mounts: ['/srv/uploads:/uploads'], pinned: true", False),
-        ("mounts: ['/srv/uploads:/uploads:ro', '/srv/logs:/var/log/app', '/var/run/docker.sock:/var/run/docker.sock']", False),
+        ("mounts: ['uploads:/uploads']", True),
+        ("mounts: ['uploads:/uploads'], labels: {meshwork.swarm.shared: /uploads}", False),
+        ("mounts: ['uploads:/uploads'], pinned: true", False),
+        ("mounts: ['uploads:/uploads:ro', '/srv/logs:/var/log/app', '/var/run/docker.sock:/var/run/docker.sock']", False),
     ],
 )
-def test_replicas_do_not_split_a_folder(options: str, is_refused: bool) -> None:
+def test_replicas_do_not_split_a_volume(options: str, is_refused: bool) -> None:
     problems = project(f"swarm_services: [{{name: web, image: app, replicas: 3, {options}}}]").problems
-    assert ["where folder /srv/uploads is empty or old" in problem for problem in problems] == [True] * is_refused, problems
+    assert ["where volume uploads is empty or old" in problem for problem in problems] == [True] * is_refused, problems
+
+
+@pytest.mark.parametrize(
+    ("source", "volume"),
+    [("/srv/files", "{}"), ("files", "{external: true}"), ("files", "{driver_opts: {type: none, o: bind, device: /srv/files}}")],
+    ids=["folder", "external volume", "volume on a folder"],
+)
+def test_only_a_host_knows_whether_a_mount_is_a_share(source: str, volume: str) -> None:
+    web = f"{{image: 'blog:1', volumes: ['{source}:/uploads'], deploy: {{replicas: 3, update_config: {{order: start-first}}}}}}"
+    report = project(STACK, files={"compose.yml": f"services: {{web: {web}}}\nvolumes: {{files: {volume}}}"})
+    assert (report.problems, report.warnings) == ([], [])
+
+
+def test_a_database_cannot_start_first_on_any_folder() -> None:
+    db = "{name: db, image: 'mariadb:11', mounts: ['/srv/db:/var/lib/mysql'], update_config: {order: start-first}}"
+    assert_messages(project(f"swarm_services: [{db}]").problems, ("swarm.yml:1", "second database server"))

@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig, read
 from ..._cluster.nodes.model import current_nodes, takes_tasks
 from ..spec.image_names import image_of
-from ..spec.local_data import LocalData, Storage, abandoned, names_mount
+from ..spec.local_data import LocalData, Storage, abandoned, names_mount, shared_data
 from ..spec.model import SERVICE
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
@@ -54,6 +54,17 @@ class Change:
     """False if the service still has the spec of its creation."""
     worked: Document | None = None
     """The spec of the last release that worked, if the current one has not."""
+    known_tasks: int | None = None
+    """If the step only restarts or scales the service: the most tasks that it has had."""
+
+    @property
+    def repeats(self) -> bool:
+        """Whether the step only restarts or scales the service, and leaves it with several tasks only if it has had several."""
+        return self.known_tasks is not None and min(self.tasks_after, 2) <= self.known_tasks
+
+    @cached_property
+    def shared(self) -> Sequence[LocalData]:
+        return shared_data(self.after, self.storage)
 
     @cached_property
     def abandoned(self) -> list[str]:

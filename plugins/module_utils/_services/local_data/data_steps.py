@@ -25,6 +25,7 @@ from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import name_and_tag
 from .lost_data import anonymous_volumes, hidden_data, misplaced_volume, other_nodes, spread_data
+from .repeats import known_tasks
 from .risks import DataReport, Risk, report
 from .writers import crowded_database, second_writers
 
@@ -52,7 +53,7 @@ class DataFacts:
     """What the specs do not say about data. `tasks` has those of the requested services with data, by service ID."""
 
     tasks: Mapping[str, Sequence[Document]] = field(default_factory=dict)
-    storage: Storage = field(default_factory=Storage)
+    storage: Storage = field(default_factory=lambda: Storage(is_read=False))
     backups: Sequence[Backup] = ()
     images: Mapping[str, Document] = field(default_factory=dict)
     """The Config of the images that this manager has, by their reference."""
@@ -115,6 +116,7 @@ def judge_steps(
             reverts=bool(service and _reverts(service.document, after)),
             was_updated=bool(service and service.document.get("PreviousSpec")),
             worked=facts.worked.get(entry.name),
+            known_tasks=known_tasks(service.document, after, nodes) if service and not recreated else None,
         )
         if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):
             flaws += [(entry.name, risk) for risk in misplaced_volume(change)]

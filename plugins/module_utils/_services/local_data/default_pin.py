@@ -75,7 +75,7 @@ class DefaultPins(Homes):
         if has_data_there:
             reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
-            if service.replicas_before <= 1:
+            if max(service.replicas_before, service.earlier_replicas) <= 1:
                 self.problems.append(Problem(service.item.where, reason, fix))
             elif "image" in service.item.values and not self.rolls_back and not database_mounts(service.spec):
                 # another client has scaled it. That stops no `scale` and no rollback. A database has its own fault, which no pin mends

@@ -39,6 +39,7 @@ from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
 from .data_change import data_nodes, requested_tasks, started_tasks, suitable_nodes
 from .database_mounts import database_mounts
+from .repeats import earlier_replicas
 from .sharing import User
 from .users import Users
 
@@ -91,6 +92,11 @@ class Subject:
     @property
     def replicas_before(self) -> int:
         return _replicas(self.before) if self.current else 0
+
+    @property
+    def earlier_replicas(self) -> int:
+        """The replicas before its last update, if the entry only scales or restarts it. Otherwise 0."""
+        return earlier_replicas(self.current.document) if self.current and "image" not in self.item.values else 0
 
     @property
     def abandoned(self) -> list[str]:
@@ -245,7 +251,8 @@ class Homes:
         """Return the only copy of the data, or the one that the user has named.
 
         Without an answer, each copy gets the label, since Docker forgets old tasks. A stop then passes. A restart or a rollback
-        stays with the copy in use. Any other run is refused if it starts a task, and fails if it does not.
+        stays with the copy in use, and a scale can return to the earlier number. Any other run is refused if it starts a task, and
+        fails if it does not.
         """
         remaining = self._not_given_up(service, copies)
         if len(remaining) <= 1:
@@ -257,9 +264,12 @@ class Homes:
             return None
         problem = self._question(service, remaining)
         in_use = self.named_by(bound) if bound else data_nodes(service.tasks if service.replicas_before else (), self.nodes)
-        if len(in_use) == 1 and (self.rolls_back or "image" not in service.item.values):
+        stays = len(in_use) == 1 and (self.rolls_back or "image" not in service.item.values)
+        # a stopped service has no copy in use, and Docker can start it on a node without any
+        returns = len(in_use) > 1 and service.replicas == service.earlier_replicas
+        if stays or returns:
             self.warnings.append(about(service.item.where, f"{problem.reason}. Each deploy fails until you choose. {problem.fix}."))
-            return in_use[0]
+            return in_use[0] if stays else None
         if service.starts:
             self.problems.append(problem)
         elif self.running_on(service):

@@ -254,7 +254,7 @@ def _is_chosen(change: Change) -> bool:
 
 def spread_data(change: Change) -> Iterator[Risk]:
     """Find the local data of several tasks that Docker can start on any node."""
-    if change.tasks_after < 2 or not _has_choice_of_nodes(change):
+    if change.tasks_after < 2 or change.repeats or not _has_choice_of_nodes(change):
         return
     had = local_data(change.old.spec, change.storage)
     was_single = change.tasks_before == 1 or is_pinned(change.old.spec)
@@ -285,7 +285,7 @@ def _must_be_one_copy(change: Change, data: LocalData) -> bool:
     if _can_be_of_member(change, data):
         # the members of a cluster get the data from each other
         return not declares(change.after, CONCURRENT_LABEL, data)
-    return data.has_state
+    return data.has_state and data not in change.shared
 
 
 def _can_be_of_member(change: Change, data: LocalData) -> bool:

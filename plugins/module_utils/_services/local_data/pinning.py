@@ -94,8 +94,13 @@ class Pins(DefaultPins):
         for service in removed:
             self._users.by_name.pop(service.name, None)
         pinned = {name for name, item in present.items() if item.values.get("pinned")}
+        # an entry that only restarts or scales a service has no mounts
+        defined = {item.name for item in items if {"image", "mounts"} & set(item.values)}
         for names, problem in splits(pinned, self._users):
-            (self.faults if set(names) <= known.keys() else self.problems).append(problem)
+            if not set(names) <= known.keys():
+                self.problems.append(problem)
+            elif defined.intersection(names):
+                self.faults.append(problem)
         return tuple(present.get(item.name, item) for item in items)
 
     def home_of(self, item: Item, current: Item) -> str:

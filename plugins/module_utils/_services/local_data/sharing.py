@@ -14,7 +14,7 @@ from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..spec.auto_pin import without_pin
 from ..spec.image_names import image_of
-from ..spec.local_data import Storage, is_within, state_of, undeclared_mounts
+from ..spec.local_data import Storage, is_within, shared_data, state_of, undeclared_mounts
 from ..spec.model import is_job
 from ..spec.placement import matching_nodes
 from .data_change import data_nodes, requested_tasks, suitable_nodes
@@ -67,7 +67,7 @@ class User:
 def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes: Sequence[Item], storage: Storage) -> User:
     """Describe a service from the spec that it will have. `current` is empty for a new one."""
     written = set()
-    for data in state_of(spec, storage):
+    for data in set(state_of(spec, storage)).difference(shared_data(spec, storage)):
         if "{{" not in data.source and not any(is_within(data.source, folder) for folder in _ON_EACH_NODE):
             written.add(data.source)
     homes = suitable_nodes(current or spec, nodes)

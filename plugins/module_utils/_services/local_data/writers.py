@@ -13,7 +13,6 @@ from ..._cluster.nodes.model import hostname
 from ..spec.image_names import image_of
 from ..spec.local_data import (
     CONCURRENT_LABEL,
-    SHARED_LABEL,
     LocalData,
     declares,
     local_data,
@@ -41,7 +40,7 @@ def second_writers(change: Change) -> Iterator[Risk]:
         if data in databases:
             yield from _database_starts_first(change, data)
             yield from _more_databases(change, data)
-        elif data.has_state and not declares(change.after, SHARED_LABEL, data) and not _only_serves(change.after):
+        elif data.has_state and data not in change.shared and not change.repeats and not _only_serves(change.after):
             yield from _two_writers(change, data)
 
 
@@ -73,13 +72,16 @@ def _database_starts_first(change: Change, data: LocalData) -> Iterator[Risk]:
 
 def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
     # if they already run, the storage is not what it seems, such as a plugin for local disks
-    if _crowds(change, data) and change.tasks_after > change.tasks_before:
+    is_known = change.tasks_before > 1 and change.tasks_after <= (change.known_tasks or 0)
+    if _crowds(change, data) and change.tasks_after > change.tasks_before and not is_known:
         yield Risk(
             f"with {change.tasks_after} tasks, several database servers write to {DATA} at once. That can destroy the data",
             f"Run one task, or give each its own volume. {_ALLOW_WRITERS}",
             [data],
             certain=True,
         )
+    elif change.repeats:
+        return
     elif not change.tasks_before and change.tasks_after > 1 and change.new.runs_server and _is_balanced(change.after):
         yield Risk(
             f"each node gets its own database in {DATA}, and Docker sends each connection to any of them",
@@ -114,7 +116,7 @@ def _is_balanced(spec: Document) -> bool:
 
 def _database_of_two_services(change: Change, data: LocalData) -> Iterator[Risk]:
     """Yield the risk of a renamed or copied service. Docker does not wait for the tasks of one that is removed."""
-    if not change.starts_tasks or "{{" in data.source:
+    if not change.starts_tasks or "{{" in data.source or (change.repeats and change.tasks_before):
         return
     new = change.new
     for files in change.others_on(data):
@@ -165,6 +167,9 @@ def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
 
     Two writers do no harm to a folder of uploads, but they destroy files such as those of SQLite. Only the user knows which it is.
     """
+    if change.tasks_before > 1 and data in written_data(change.old.spec) and not _on_each_node(change, data):
+        # its tasks already write at once, as to the volume of a plugin
+        return
     did_start_first, starts_first = (dig(spec, ("UpdateConfig", "Order")) == "start-first" for spec in (change.old.spec, change.after))
     # the author of the file learns it now, and not with the first release
     is_new = not (did_start_first and data in written_data(change.old.spec))

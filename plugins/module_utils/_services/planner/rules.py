@@ -19,6 +19,7 @@ from ..._networks.definitions.traits import Traits, with_planned
 from ..endpoints.mesh_limits import with_impacts
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_problems
+from ..local_data.repeats import is_repeat
 from ..secrets.model import sops_problems
 from ..spec.capabilities import capability_problems
 from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
@@ -67,11 +68,15 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
     for item in changed:
         _check_env(draft, item, known.get(item.name), refuses and STACK_LABEL in (item.values.get("labels") or {}))
     draft.note(*check_host_network(changed, known, draft.after))
-    draft.note(*check_sizes(changed, by_name, draft.after, Candidates(found.nodes), waits))
+    repeated = {step.name for step in draft.updates if is_repeat(by_name[step.name].document, step.call.body, found.nodes)}
+    # a restart stops a task before Docker finds no node for the new one
+    only_scaled = repeated.difference(step.name for step in draft.updates if step.replaces_tasks)
+    sized = [item for item in changed if item.name not in only_scaled]
+    draft.note(*check_sizes(sized, by_name, draft.after, Candidates(found.nodes), waits))
     if waits and not requested.only_possible:
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
-        _check_capacity(draft, present, found, requested.planned_encryption)
+        _check_capacity(draft, present, found, requested.planned_encryption, frozenset(draft.changed - repeated))
     draft.updates = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.updates]
     draft.creations = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.creations]
 
@@ -164,17 +169,17 @@ def _check_env(draft: Draft, item: Item, current: Item | None, is_of_files: bool
             draft.problems += sops_problems(at(item.where, f"env.{name}"), value.encode(errors="replace"))
 
 
-def _check_capacity(draft: Draft, present: Sequence[Item], found: Services, planned: Mapping[str, bool]) -> None:
+def _check_capacity(draft: Draft, present: Sequence[Item], found: Services, planned: Mapping[str, bool], changed: frozenset[str]) -> None:
     """Add the problems and warnings about nodes and addresses, for all services as they will be."""
     candidates = Candidates(found.nodes)
     active = [node for node in found.nodes if takes_tasks(node)]
     tasks = {item.name: _concurrent_tasks(item, candidates, found) for item in draft.after.values()}
     encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
     draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
-    draft.note(*check_placement(present, frozenset(draft.changed), draft.after, found.nodes))
+    draft.note(*check_placement(present, changed, draft.after, found.nodes))
     replaced = {step.name for step in draft.updates if step.replaces_tasks}
     draft.note(*check_room([item for item in present if item.name in replaced], draft.after, candidates))
-    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), draft.changed, candidates.active_ids))
+    draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), changed, candidates.active_ids))
 
 
 def _concurrent_tasks(item: Item, candidates: Candidates, found: Services) -> int:

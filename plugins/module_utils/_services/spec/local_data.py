@@ -78,6 +78,8 @@ class Storage:
     """The volumes that the inventory defines as shares. This node can lack them."""
     containers: Sequence[Document] = ()
     """The standalone containers of all hosts that run a database server: `name`, `host`, the names of its `node`, and the `place`."""
+    is_read: bool = True
+    """False in `validate`, and in the first plan of a new swarm."""
 
 
 @dataclass(frozen=True)
@@ -128,6 +130,32 @@ def written_data(spec: Document) -> tuple[LocalData, ...]:
     mounts = [mount for mount in own if dig(mount, ("VolumeOptions", "DriverConfig", "Options", "type")) != "tmpfs"]
     written = [mount for mount in mounts if _is_local({**mount, "VolumeOptions": None}, Storage())]
     return _undeclared(spec, written, (DISPOSABLE_LABEL,))
+
+
+def shared_data(spec: Document, storage: Storage) -> tuple[LocalData, ...]:
+    """Return the mounts that have the same files on all nodes: a label says so, or they are on a network file system."""
+    shared = []
+    for mount in mounts_of(spec):
+        data = _as_data(mount)
+        if declares(spec, SHARED_LABEL, data) or _is_share(mount, storage):
+            shared.append(data)
+        elif not storage.is_read and _is_defined_by_hosts(mount, spec):
+            # a later plan reads the hosts, and judges it
+            shared.append(data)
+    return tuple(shared)
+
+
+def _is_share(mount: Document, storage: Storage) -> bool:
+    """Return whether a mount is on a network file system. A plugin can also attach a disk to one node at a time."""
+    driver, _options = _driver_of(mount, storage)
+    return driver == "local" and not _is_local(mount, storage)
+
+
+def _is_defined_by_hosts(mount: Document, spec: Document) -> bool:
+    """Return whether a mount is a folder, a volume on a folder, or an external volume of a stack."""
+    _driver, options = _driver_of(mount, Storage())
+    is_external = STACK_LABEL in (spec.get("Labels") or {}) and not dig(mount, ("VolumeOptions", "Labels", STACK_LABEL))
+    return mount.get("Type") == "bind" or _binds(options) or is_external
 
 
 def passing_mounts(spec: Document, kinds: Collection[str] = ("volume",)) -> list[str]:
@@ -240,13 +268,18 @@ def _is_local(mount: Document, storage: Storage) -> bool:
         return _is_local_path(source, storage)
     if mount.get("Type") != "volume":
         return False
-    # Docker uses an existing volume as it is, whatever the options of the mount are
-    existing = storage.volumes.get(source)
-    if not existing and source in storage.shared:
+    if source in storage.shared and source not in storage.volumes:
         return False
+    return is_local_volume(*_driver_of(mount, storage), storage)
+
+
+def _driver_of(mount: Document, storage: Storage) -> tuple[str, Mapping[str, str]]:
+    """Return the driver of a volume, and its options. Docker uses an existing volume as it is, whatever the mount says."""
+    existing = storage.volumes.get(str(mount.get("Source")))
+    if existing:
+        return existing.get("Driver") or "local", existing.get("Options") or {}
     config = dig(mount, ("VolumeOptions", "DriverConfig")) or {}
-    driver, options = (existing.get("Driver"), existing.get("Options")) if existing else (config.get("Name"), config.get("Options"))
-    return is_local_volume(str(driver or "local"), options or {}, storage)
+    return config.get("Name") or "local", config.get("Options") or {}
 
 
 def is_local_volume(driver: str, options: Mapping[str, str], storage: Storage) -> bool:
@@ -256,11 +289,15 @@ def is_local_volume(driver: str, options: Mapping[str, str], storage: Storage) -
     """
     if driver != "local":
         return "local" in driver.rpartition("/")[2]
-    words = str(options.get("o") or "").split(",")
-    if {"bind", "rbind"} & set(words):
+    if _binds(options):
         return _is_local_path(str(options.get("device") or ""), storage)
+    words = str(options.get("o") or "").split(",")
     kind = str(options.get("type") or "")
     return not (kind == "tmpfs" or _is_network(kind) or any(word.startswith("addr=") for word in words))
+
+
+def _binds(options: Mapping[str, str]) -> bool:
+    return not {"bind", "rbind"}.isdisjoint(str(options.get("o") or "").split(","))
 
 
 def _is_local_path(path: str, storage: Storage) -> bool:

@@ -8,7 +8,6 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any
 
 from ....module_utils._base.core.errors import SwarmError
 from ....module_utils._base.core.item import Item
@@ -33,7 +32,7 @@ def shared_addresses(run: Run) -> SharedAddresses:
     return SharedAddresses(hosts, networks)
 
 
-def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> list[str]:
+def address_problems(run: Run, replicas: Mapping[str, int] | None = None) -> list[str]:
     """Return the services whose tasks would need an address that another task or network has. `replicas` replace those of the inventory."""
     shared = shared_addresses(run)
     if not shared.hosts:
@@ -41,9 +40,12 @@ def address_problems(run: Run, replicas: Mapping[str, Any] | None = None) -> lis
     if replicas is None:
         services = all_services(run.own)
         return [*shared.second_tasks(services, [*_other_services(run), *_containers(run)]), *shared.meeting_services(services)]
-    counts = {name: int(count) for name, count in replicas.items() if str(count).isdigit()}
-    scaled = [service for service in all_services(_whole(run)[run.host]) if service["name"] in counts]
-    return shared.second_tasks([{**service, "replicas": counts[service["name"]]} for service in scaled])
+    scaled: list[Json] = []
+    for service in all_services(_whole(run)[run.host]):
+        if service["name"] in replicas:
+            # a scale replaces no task, so the order of updates does not count
+            scaled.append({**service, "replicas": replicas[service["name"]], "update_config": None, "rollback_config": None})
+    return shared.second_tasks(scaled)
 
 
 def _whole(run: Run) -> Site:
