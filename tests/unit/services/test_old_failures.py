@@ -218,6 +218,53 @@ def test_the_service_of_a_drained_node_is_neither_a_failure_nor_drift(drained, c
     ]
 
 
+ON_NODE2 = {"placement": {"constraints": ["node.hostname == node2"]}}
+
+
+@pytest.mark.parametrize("mode", ["replicated", "global"])
+@pytest.mark.parametrize("exists", [False, True], ids=["new service", "new placement"])
+def test_a_service_for_drained_nodes_only_is_refused(drained, mode, exists):
+    entry = WEB | {"mode": mode}
+    assert not exists or not drained.run(entry, **DRAINED)["failed"]
+
+    result = drained.run(entry | ON_NODE2, **DRAINED)
+
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["msg"].startswith("service web: no task would run") and "node2" in result["msg"]
+    assert "swarm_availability: active" in result["msg"]
+
+
+@pytest.mark.parametrize(("entry", "options"), [(WEB | ON_NODE2 | {"replicas": 0}, {}), (WEB | ON_NODE2, {"wait": False})])
+def test_a_service_that_need_not_run_yet_can_name_a_drained_node(drained, entry, options):
+    assert not drained.run(entry, **DRAINED, **options)["failed"]
+
+
+def test_a_service_that_a_drain_has_stopped_can_get_a_new_image(drained):
+    result = drained.run(CACHE | {"image": "cache:2"}, **DRAINED)
+    assert (result["failed"], result["changed"]) == (False, True), result.get("msg")
+
+
+def test_a_drain_excuses_no_replica_of_a_new_service_also_in_a_retry(drained, monkeypatch):
+    start_task = documents.start_task
+
+    def start_two_tasks(task, code=None):
+        start_task(task, code)
+        if task["Slot"] == 3:
+            task.update(NodeID="", Status={"State": "pending", "Err": "no suitable node (max replicas per node limit exceed)"})
+
+    monkeypatch.setattr(documents, "start_task", start_two_tasks)
+    for _attempt in range(2):
+        result = drained.run(WEB | {"replicas": 3, "placement": {"replicas_max_per_node": 1}}, **DRAINED)
+        assert result["failed"] and "2 of 3 tasks running" in result["msg"]
+
+
+def test_a_new_global_service_whose_only_node_is_down_fails_also_in_a_retry(swarm):
+    cut_power(swarm.engine, "node2")
+    for _attempt in range(2):
+        result = swarm.run(WEB | ON_NODE2 | {"mode": "global"})
+        assert result["failed"] and "node2, which is down" in result["msg"]
+
+
 def test_a_drain_that_the_inventory_lacks_fails_at_once(drained):
     result = drained.run(CACHE)
     assert "it is pinned to node2, which is drained" in result["msg"] and drained.seconds < 5

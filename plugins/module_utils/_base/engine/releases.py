@@ -34,6 +34,10 @@ def subject_of(service: Document) -> str:
     return f"stack {stack}" if stack else f"service {service['Spec']['Name']}"
 
 
+def has_no_replicas(service: Document) -> bool:
+    return bool(dig(service, ("Spec", "Mode", "Replicated", "Replicas")) == 0)
+
+
 def is_record(config: Document) -> bool:
     """Return whether a config is the record of a deploy or of a takeover."""
     labels = dig(config, ("Spec", "Labels")) or {}
@@ -46,6 +50,7 @@ class ReleaseConfigs:
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
         self.by_subject: dict[str, list[Document]] = {}
+        self._stopped: dict[str, frozenset[str]] = {}
         self.taken_over: dict[str, list[str]] = {}
         """Who defines each service that has no label for it, by its ID."""
         configs = engine.get("/configs", {"filters": {"name": [RECORD_PREFIX]}}) or ()
@@ -70,9 +75,11 @@ class ReleaseConfigs:
         return record
 
     def store(self, subject: str, content: Document) -> None:
-        """Replace a record, or remove an empty one. The content of a config cannot change."""
+        """Replace a record, or remove an empty one. The content of a config cannot change. The stops outlast each deploy."""
         replaced = self.by_subject.get(subject, [])
-        if not content.get("services") and not content.get("unverified"):
+        if "stopped" not in content and self.stopped(subject):
+            content = {**content, "stopped": sorted(self.stopped(subject))}
+        if not (content.get("services") or content.get("unverified") or content.get("stopped")):
             self.remove(subject)
             return
         labels = {SUBJECT_LABEL: subject}
@@ -93,12 +100,26 @@ class ReleaseConfigs:
 
     def remove(self, subject: str) -> None:
         """Remove a record."""
+        self._stopped.pop(subject, None)
         for config in self.by_subject.pop(subject, ()):
             try:
                 self._engine.do(LockCall("DELETE", f"/configs/{config['ID']}"))
             except EngineError as error:
                 if error.status != HTTPStatus.NOT_FOUND:
                     raise
+
+    def stopped(self, subject: str) -> frozenset[str]:
+        """Return the services that their entries have stopped with `replicas: 0`."""
+        if subject not in self._stopped:
+            self._stopped[subject] = frozenset(self.content(subject).get("stopped", ()))
+        return self._stopped[subject]
+
+    def note_stop(self, service: Document, is_stopped: bool) -> None:
+        """Record that its entry stops a service, or that this has ended."""
+        subject, name = subject_of(service), service["Spec"]["Name"]
+        stopped = self.stopped(subject)
+        if is_stopped != (name in stopped):
+            self.store(subject, {**self.content(subject), "stack": stack_of(service), "stopped": sorted(stopped ^ {name})})
 
     def end_unverified(self, names: Collection[str]) -> None:
         """Record that the releases of these services need no further check."""
@@ -119,8 +140,12 @@ def mark_verified(engine: Engine, names: Collection[str]) -> None:
         # during an update, the old tasks can have answered
         is_updating = dig(service, ("UpdateStatus", "State")) == "updating"
         if service["Spec"]["Name"] in names and not is_updating:
-            verified.append(service["Spec"]["Name"])
-    ReleaseConfigs(engine).end_unverified(verified)
+            verified.append(service)
+    configs = ReleaseConfigs(engine)
+    configs.end_unverified([service["Spec"]["Name"] for service in verified])
+    for service in verified:
+        if not has_no_replicas(service):
+            configs.note_stop(service, is_stopped=False)
 
 
 def note_broken(engine: Engine, names: Collection[str], broken: Collection[str]) -> None:

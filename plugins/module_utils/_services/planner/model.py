@@ -113,6 +113,11 @@ class RequestedServices:
     needs_contents: bool = False
     """Whether the secrets and configs are needed although no service names one."""
 
+    @property
+    def awaits_tasks(self) -> bool:
+        """Whether the run waits for all tasks of a new release."""
+        return self.wait_timeout is not None and not (self.only_possible or self.rolls_back)
+
 
 def lists_needed(requested: RequestedServices, items: Sequence[Item]) -> frozenset[str]:
     """Return which other lists the plan needs, besides services, networks, secrets and configs: spaces, nodes."""

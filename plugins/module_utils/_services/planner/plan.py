@@ -39,6 +39,7 @@ from .descriptions import TASK_OPTIONS, describe, describe_changes, tasks_text, 
 from .draft import Draft
 from .exclusive import Unlisted, check_teams, find_unlisted
 from .model import RequestedServices, Services, updating
+from .new_placement import check_drained
 from .old_objects import remove_old_objects
 from .problems import (
     immutable_options,
@@ -121,6 +122,7 @@ def plan_services(requested: RequestedServices, found: Services, assumed: bool =
     draft.updates, draft.creations = _written(draft.updates), _written(draft.creations)
     if not assumed:
         check_ingress(draft, requested, found)
+        draft.problems += check_drained([*draft.updates, *draft.creations], requested, found)
     updates, problems = order_updates(draft.updates, by_name, draft.after, STAGES["update"])
     changes = (*draft.removals, *map(draft.with_costs, (*updates, *draft.creations)))
     cleanup = remove_old_objects(changes, found.items, found.contents, found.unverified)

@@ -226,6 +226,13 @@ class ServiceList(ServiceDocuments):
         values = read_service(document).values
         return replace(found, requested=max(found.running, _room(values, len(self.candidates.active(values)), found.requested)))
 
+    def with_first_task(self, found: Progress) -> Progress:
+        """Return the progress with one requested task if no node that suits a global service is active. For Docker, it is complete."""
+        document = self.by_name.get(found.name)
+        if found.requested or not document or not is_global(document) or not self.candidates.suitable(read(PLACEMENT, document)):
+            return found
+        return replace(found, requested=1, failure="no node that suits it is ready and active")
+
     def without_drained(self, found: Progress, hosts: Collection[str]) -> Progress:
         """Return the progress without the tasks that wait for the drained nodes of these hosts."""
         drained = 0 if found.job else self.drained_nodes(found.name, hosts)

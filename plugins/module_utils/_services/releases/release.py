@@ -52,6 +52,8 @@ class Release:
     """For the comparison in a role, which has no plan to take them from."""
     with_data: list[str] = field(default_factory=list)
     """The created services that write data. No rollback interrupts their first start."""
+    started: list[str] = field(default_factory=list)
+    """The updated services that had 0 replicas, and now have more."""
 
     def note(self, step: Step) -> None:
         """Add the service that a step creates, updates or removes."""

@@ -11,6 +11,7 @@ from contextlib import suppress
 
 from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Step
+from ..._base.engine.releases import has_no_replicas
 from ..._cluster.membership.apply_manager import apply_call
 from ..endpoints.apply import renew_virtual_ip
 from ..endpoints.plan import Cutover
@@ -22,6 +23,7 @@ from ..progress.port_answers import new_ports
 from ..releases.unverified import CHECK, was_rolled_back
 from ..spec.ports import read_ports
 from ..spec.suspended_ports import mesh_ports
+from .apply_stops import record_stops
 from .apply_update import with_credentials, with_safe_previous
 from .work import Rollout, changes_service
 
@@ -86,6 +88,7 @@ def _write_records(run: Rollout) -> None:
     run.images.asks = False
     unverified = run.verification.releases_of(steps, _note_checks(run))
     run.history.write(steps, unverified)
+    record_stops(run, steps)
     run.state.taken.extend(step.name for step in steps if step.name in unverified and step.action != CHECK)
     run.unrecorded = ()
 
@@ -106,6 +109,8 @@ def _note_applied(run: Rollout, step: Step) -> None:
         run.state.replacing[step.name] = None
     if step.action in ("update", "create") and step.name:
         (run.state.updated if step.action == "update" else run.state.created).append(step.name)
+    if step.action == "update" and has_no_replicas(run.listed.by_name.get(step.name, {})) and not has_no_replicas({"Spec": step.call.body}):
+        run.state.release.started.append(step.name)
     run.state.release.note(step)
 
 

@@ -13,7 +13,8 @@ from ..planner.model import Services, updating
 from ..progress.service_progress import Progress, not_started, unfinished
 from ..releases.on_failure import ROLLBACKS, awaited_rollbacks, open_rollbacks
 from ..waiting.apply_canceled import continue_update, continued_warning
-from .read_awaited import hopeless_failures, why_left_out
+from .apply_stops import record_starts
+from .read_awaited import hopeless_failures, why_left_out, with_absent_nodes
 from .work import Rollout
 
 
@@ -33,7 +34,7 @@ def pending(run: Rollout, found: Services) -> Sequence[str]:
     run.waiting.left_out = [service.name for service in progress if not service.overruled and why_left_out(run, service, found)]
     names = [name for name in names if name not in run.waiting.left_out]
     progress = [service for service in progress if service.name not in run.waiting.left_out]
-    progress = [run.listed.without_drained(service, run.context.drained) for service in progress]
+    progress = [with_absent_nodes(run, service, found) for service in progress]
     progress = [_continued(run, service) if service.name in run.state.updated else service for service in progress]
     # in a plan, this failure would stop all other work
     progress = progress if run.checking else list(map(run.listed.with_dead_nodes, progress))
@@ -52,6 +53,7 @@ def pending(run: Rollout, found: Services) -> Sequence[str]:
         harm = run.cutovers.harm(run.listed)
         run.cutovers.complete(run.listed)
         run.verification.complete(set(names).difference(run.failing_checks))
+        record_starts(run)
         if run.waits:
             run.history.close(names)
         if harm:

@@ -16,6 +16,7 @@ from ..progress.read import ServiceList
 from ..releases.read_history import Records
 from ..secrets.digest import SALT_BYTES
 from ..spec.model import forced_updates
+from .apply_stops import with_starts
 from .work import Rollout
 
 
@@ -27,6 +28,7 @@ def read_swarm(run: Rollout) -> Services:
     run.listed = ServiceList(run.engine)
     run.records = Records(run.engine, run.listed, run.clock)
     run.requested, services = run.history.read(run.listed, run.records, run.images.as_written(run.requested))
+    run.requested = with_starts(run)
     run.broken = services.broken
     services = replace(services, spaces=with_planned_subnets(services.spaces, run.context.subnets))
     former = {item.name: item for item in services.items if item.name in run.requested.recreate}

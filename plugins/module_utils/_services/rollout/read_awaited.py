@@ -14,6 +14,7 @@ from ..._networks.definitions.traits import networks_of
 from ..local_data.database_mounts import Files
 from ..planner.fingerprints import changed_options
 from ..planner.model import Services
+from ..planner.new_placement import has_new_placement, newly_placed
 from ..progress.service_progress import Progress
 from ..releases.unverified import CHECK, is_unfinished
 from .work import Rollout, changes_service
@@ -25,6 +26,9 @@ def with_waits(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
         return plan
     if run.context.only_waits:
         plan = replace(plan, problems=tuple(_undone_changes(run, plan.steps)))
+    if run.requested.awaits_tasks:
+        releases = list(filter(changes_service, plan.steps))
+        run.state.placed.extend(step.name for step in newly_placed(releases, plan.before) if step.name not in run.state.placed)
     changing = {step.name for step in plan.steps if step.action != CHECK or step.impact} | run.state.changed
     unchanged = [name for name in run.awaited if name not in changing]
     _note_unready(run, [name for name in unchanged if name not in run.state.unready])
@@ -48,9 +52,23 @@ def _note_unready(run: Rollout, names: Sequence[str]) -> None:
         run.state.unready.update({service.name: not service.done for service in run.progress(defined)})
 
 
+def must_run(run: Rollout, name: str, found: Services) -> bool:
+    """Return whether this run, or a failed one before it, has created a service or changed its placement."""
+    if name in run.state.placed:
+        return True
+    return run.requested.awaits_tasks and name in found.worked and has_new_placement(found.worked[name], run.records.services[name]["Spec"])
+
+
+def with_absent_nodes(run: Rollout, service: Progress, found: Services) -> Progress:
+    """Return the progress with the number of tasks that the wait demands."""
+    if must_run(run, service.name, found):
+        return run.listed.with_first_task(service)
+    return run.listed.without_drained(service, run.context.drained)
+
+
 def why_left_out(run: Rollout, service: Progress, found: Services) -> str:
     """Return why the wait leaves out a service; "" if it does not."""
-    if service.requested and not run.listed.without_drained(service, run.context.drained).requested:
+    if service.requested and not with_absent_nodes(run, service, found).requested:
         return "it is down, because the inventory drains its node"
     if not (service.is_failing and service.name in run.state.old_failures):
         return ""

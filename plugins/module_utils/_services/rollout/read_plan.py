@@ -17,6 +17,7 @@ from ..progress.stuck import with_overdue
 from ..registries.logins import NewCredentials
 from ..releases.on_failure import ROLLBACKS, found_paused, requested_rollbacks
 from ..releases.rollback_all import mixed_releases
+from .apply_stops import record_steps
 from .read_awaited import with_waits
 from .work import Rollout
 
@@ -36,6 +37,8 @@ def plan_run(run: Rollout, found: Services) -> Plan[Services]:
     steps += _planned_rollbacks(run, found, {step.name for step in steps})
     released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
     checks = run.verification.steps([*released, *run.state.rolled_back])
+    if not run.assumed:
+        checks += record_steps(run, {*released, *(step.name for step in checks), *run.state.changed, *run.state.taken})
     return with_waits(run, replace(plan, steps=run.others.without_changed([*steps, *checks])))
 
 

@@ -24,6 +24,8 @@ class RunState:
     """Those with the unverified release of an earlier run that this run cannot roll back. The others count as `updated`."""
     taken: list[str] = field(default_factory=list)
     """Those whose record of an unverified release this run has written or taken over."""
+    placed: list[str] = field(default_factory=list)
+    """Those that the run creates, or whose placement it changes."""
     removed: dict[str, str] = field(default_factory=dict)
     """By ID."""
     deployed: list[str] = field(default_factory=list)

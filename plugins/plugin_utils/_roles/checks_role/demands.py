@@ -44,6 +44,7 @@ def _own_checks(run: Run, note: CheckResults, release: Release) -> set[str]:
         replicas = {service["name"]: service.get("replicas") for service in defined_services(run)}
         is_applied = not switch_options(run)
         paused = {name for name in note.stopped if replicas.get(name) is None or (replicas[name] and not is_applied)}
+        paused.difference_update(release.started)
         own -= {name for name, check in urls.items() if check.owners(note.stacks or {}) & paused}
     return own - {answer.name for answer in note.answers if answer.state == PASSED}
 

@@ -206,6 +206,20 @@ def test_only_a_service_that_was_stopped_by_hand_excuses_the_url_of_its_stack(sw
     assert ("The application does not work" in result.get("msg", ""), bool(result.get("failed"))) == (is_demanded,) * 2, result
 
 
+def test_a_service_that_starts_again_excuses_no_url_of_its_stack(swarm, monkeypatch):
+    monkeypatch.setattr(send, "send_check", lambda *_request: (FAILED, "status 503"))
+    web, database = {"stack": "shop", "name": "shop_web", "exact": True}, {"stack": "shop", "name": "shop_db"}
+    swarm.deploy({**web, "stack": None}, {**database, "stack": None})
+    for service in swarm.engine.managed().services.values():
+        service["Spec"]["Labels"]["com.docker.stack.namespace"] = "shop"
+    web["labels"] = {"com.docker.stack.namespace": "shop"}
+    swarm.deploy({**web, "replicas": 0}, database)
+
+    result, _seconds = swarm.deploy(web, database, swarm_checks=[{"url": "http://10.0.0.11/", "stack": "shop"}], swarm_compare_timeout=0)
+
+    assert result["failed"] and "The application does not work" in result["msg"]
+
+
 @pytest.mark.parametrize("is_dead", [True, False], ids=["failed release", "one port answers"])
 def test_only_the_correction_of_a_dead_release_needs_no_consent(swarm, is_dead):
     others = [] if is_dead else [port(8001, 8080)]
