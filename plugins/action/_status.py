@@ -11,7 +11,6 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.image_name import ImageName
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table import Json
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.wording import list_names
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.answers import read_answers
@@ -53,7 +52,7 @@ class ActionModule(ActionBase):
 
     def _read_builds(self, run: Run, status: Status, variables: Json) -> Json:
         """Let the manager ask the registries. If that fails, the screen still has all the rest."""
-        names = [service["name"] for service in status.services if ImageName.parse(service["image"]).digest]
+        names = [name for name in status.with_digest if name not in status.unasked]
         if not names:
             return {}
         try:
@@ -135,6 +134,8 @@ def _omissions(run: Run, status: Status) -> list[str]:
         omitted.append(f"The backups on {', '.join(without_root)}, which only root can read.")
     if unknown := [name for name, build in status.builds.items() if build["is_unknown"]]:
         omitted.append(f"Whether the tags of {list_names(unknown)} have moved. Their registry did not answer, or needs a login.")
+    if status.unasked:
+        omitted.append("Whether tags on Docker Hub have moved, since each request counts as a pull. Add -e stack=NAME or -e service=NAME.")
     if not status.answers:
         omitted += run.result(CHECKS_NOTES).get("failing", ())
     return omitted

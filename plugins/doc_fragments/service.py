@@ -87,7 +87,7 @@ options:
         description:
           - Before it starts new tasks or changes credentials, the module asks the registry for the image, and stores the digest of its tag
             in the service. It changes nothing if the registry refuses new credentials, or an image that the nodes must pull. If the
-            registry does not answer within 5 s, the module only warns.
+            registry does not answer, the module warns, and fails only if the service must get the newest build.
           - V(false) turns this off, for example for an image that you have loaded on the workers. The service then has exactly the
             image of the entry, and loses a stored digest.
         type: bool

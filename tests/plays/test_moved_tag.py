@@ -67,7 +67,10 @@ def release_a_shop(stage: Stage) -> dict[str, tuple[int, str, dict[str, str]]]:
         play("first", "site", "2", *QUICK)
         play("pipeline", "stack", "2", "-e", "stack=shop", "-e", '{"stack_options": {"env": {"TAG": "3"}}}')
         registry.builds.update({"shop:3": "pushed again", "postgres:17": "pushed again"})
-        play("status", "status", "2", "-vvv")
+        registry.asked.clear()
+        play("status of all", "status", "2")
+        assert registry.asked == []
+        play("status", "status", "2", "-e", "stack=shop", "-vvv")
         play("same tag", "stack", "2", "-e", "stack=shop")
         play("git", "stack", "4", "-e", "stack=shop")
         registry.error = Refusal(429, "toomanyrequests: You have reached your pull rate limit")
@@ -80,6 +83,7 @@ def test_each_release_of_a_stack_arrives_or_fails() -> None:
     assert [name for name, (code, _output, _images) in seen.items() if code] == ["limited"], seen
     output = {name: run[1] for name, run in seen.items()}
     before, after, last = (seen[name][2] for name in ("pipeline", "same tag", "git"))
+    assert "each request counts as a pull" in output["status of all"]
     assert output["status"].count("(the tag has moved)") >= 3 and "planted" not in output["status"]
     assert after["shop_web"] == after["shop_worker"] != before["shop_web"] and after["shop_db"] == before["shop_db"]
     assert "keep_env keeps TAG=3" in output["same tag"] and "service shop_db: it is a database" in output["same tag"]

@@ -14,6 +14,7 @@ from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.wording import list_names
 from ...module_utils._cluster.nodes.stale import with_stale_names
 from ...module_utils._services.http_checks.answers import PASSED, UNSENT, Answer, expires_soon, first_to_expire, time_left
+from ...module_utils._services.spec.image_names import HUB, registry_of
 from ...module_utils._services.spec.schedule import JobResult
 from .._doctor.findings.model import duration
 from .._playbooks.exec import printable, ssh_line
@@ -54,6 +55,17 @@ class Status:
         key = "stack" if self.kind == "stack" else "name"
         chosen = [service for service in self.swarm["services"] if not self.names or service[key] in self.names]
         return sorted(chosen, key=lambda service: service["name"])
+
+    @property
+    def with_digest(self) -> list[str]:
+        """The chosen services whose build a registry can be asked for."""
+        return [service["name"] for service in self.services if ImageName.parse(service["image"]).digest]
+
+    @property
+    def unasked(self) -> list[str]:
+        """Those of them from Docker Hub, unless the user has named them. It counts each request as a pull, and allows few."""
+        from_hub = {service["name"] for service in self.services if registry_of(service["image"]) == HUB}
+        return [] if self.names else [name for name in self.with_digest if name in from_hub]
 
     def shows(self, service: str) -> bool:
         """Return whether a check or a backup of this service is on the screen. One without a service always is."""
@@ -183,7 +195,9 @@ def _backup(backup: BackupReport) -> Row:
     if backup.restore_only:
         saved = "restore_only"
     drilled = _last_success(backup.proof_age, backup.test_error, backup.test_overdue)
-    return Row((backup.name, saved, drilled), not (backup.error or backup.overdue or backup.test_error or backup.test_overdue))
+    is_saved = backup.age is not None or backup.restore_only
+    has_failed = backup.error or backup.overdue or backup.test_error or backup.test_overdue
+    return Row((backup.name, saved, drilled), is_saved and not has_failed)
 
 
 def _last_success(age: float | None, error: str, is_overdue: bool) -> str:

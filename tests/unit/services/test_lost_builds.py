@@ -48,6 +48,9 @@ class Notes:
         self.registry.builds[TAG] = "two"
         self.registry.missing.add(self.first)
 
+    def keep_on_the_manager(self) -> None:
+        self.engine.images[self.first] = {"Id": "sha256:first"}
+
     def set_nodes(self, availability: str, *names: str) -> Json:
         return self.run("nodes", self.engine, {"nodes": [{"name": name, "availability": availability} for name in names]})
 
@@ -89,6 +92,23 @@ def test_a_build_that_is_not_known_to_be_missing_is_no_obstacle(notes: Notes, wa
     assert not WAYS[way](notes)["failed"] and notes.image() == notes.first
 
 
+@pytest.mark.parametrize("way", ["update", "restart", "secret"])
+def test_an_ended_task_does_not_prove_that_its_node_has_the_build(notes: Notes, way: str) -> None:
+    tasks = notes.engine.managed().tasks
+    (running,) = [task for task in tasks if task["Status"]["State"] == "running"]
+    for node in notes.engine.get("/nodes"):
+        ended = {"ID": f"ended{node['ID']}", "NodeID": node["ID"], "DesiredState": "shutdown"}
+        tasks.insert(0, {**running, **ended, "Status": {**running["Status"], "State": "shutdown"}})
+    notes.clean_up()
+    assert DEPLOY in WAYS[way](notes)["msg"]
+
+
+def test_a_build_that_its_registry_blocks_is_lost(notes: Notes) -> None:
+    notes.registry.error = Refusal(500, "unknown: current image with 3 vulnerabilities cannot be pulled due to configured policy")
+    message = WAYS["restart"](notes)["msg"]
+    assert "3 vulnerabilities" in message and "Allow this build in the registry" in message
+
+
 def test_the_replacement_of_a_network_is_refused_before_its_first_step(notes: Notes) -> None:
     notes.run("networks", notes.engine, {"networks": [{"name": "back"}]})
     assert not notes.deploy(networks=[{"name": "back"}])["failed"]
@@ -114,6 +134,7 @@ def test_the_rotation_asks_with_the_logins_of_the_inventory(notes: Notes) -> Non
 
 
 def test_the_refusal_of_a_rollback_first_names_a_way_to_the_earlier_build(notes: Notes) -> None:
+    notes.keep_on_the_manager()
     notes.clean_up()
     notes.deploy(follows=True)
     message = run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["msg"]
@@ -124,6 +145,7 @@ def test_the_refusal_of_a_rollback_first_names_a_way_to_the_earlier_build(notes:
 
 
 def test_a_release_that_runs_and_has_failed_its_checks_returns_to_a_lost_build(notes: Notes) -> None:
+    notes.keep_on_the_manager()
     notes.clean_up()
     # a playbook judges the ports after the module, and only then verifies the release
     passed = {"name": "check /health of service notes", "service": "notes", "node": "node1", "state": "passed", "is_check": True}

@@ -8,9 +8,11 @@ import hashlib
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineUnreachable
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.old_formats.images import DEPLOYED_LABEL
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks
-from fakes import documents
+from fakes import containers, documents
+from fakes.engine import FakeEngine
 from fakes.refusal import Refusal
 
 from .test_releases import AFTER_MIGRATION, REGISTRY, WEB, Json, Shop, shop
@@ -89,8 +91,157 @@ def test_a_deploy_without_a_change_fails_if_the_registry_does_not_name_the_build
     assert f"it is not known whether the tag {LATEST} has moved" in fault
     assert run_services(shop, {"name": "shop_web", "stack": "shop", **APP}, _compare_tags=True)["failed"]
     define(shop, web=APP, other={"image": "local:1", "deploy": {"replicas": 0}})
-    plan = shop.plan()
-    assert plan.faults == () and any("it is not known whether" in warning for warning in plan.warnings)
+    (problem,) = shop.plan().problems
+    assert f"the tag {LATEST} has moved" in problem and "`site`" in problem
+    shop.options = {"_compare_tags": False}
+    assert shop.deploy()
+
+
+DOWN = Refusal(500, "dial tcp 192.0.2.1:443: connect: connection refused")
+
+
+def test_a_new_service_gets_no_old_build_of_another_one_while_the_registry_is_down(shop: Shop) -> None:
+    run_services(shop, {"name": "web", **APP})
+    shop.registry.error = DOWN
+    result = run_services(shop, {"name": "worker", **APP}, _compare_tags=True)
+    assert f"the tag {LATEST} has moved" in result["msg"] and list(shop.images()) == ["web"]
+
+
+@pytest.mark.parametrize("error", [DOWN, Refusal(429, "toomanyrequests")])
+@pytest.mark.parametrize("way", ["tag", "setting", "rollback"])
+def test_the_way_back_needs_no_registry(shop: Shop, monkeypatch: pytest.MonkeyPatch, way: str, error: Exception) -> None:
+    working = {"web": APP, "worker": {"image": f"{REGISTRY}/worker:1", **CHANGE}}
+    define(shop, **working)
+    shop.deploy()
+    before = shop.images()
+    crash_the_worker(shop, monkeypatch, before["shop_worker"])
+    shop.engine.managed().failing[f"{REGISTRY}/worker:2"] = 1
+    define(shop, web=APP, worker={"image": f"{REGISTRY}/worker:{1 if way == 'setting' else 2}"})
+    assert shop.apply()["failed"]
+    shop.engine.images[before["shop_worker"]] = {"Id": "sha256:worker"}
+    shop.registry.error = error
+    define(shop, **working)
+    result = run_services(shop, {"name": "shop_worker", "_earlier_release": True}) if way == "rollback" else shop.apply()
+    assert not result.get("failed") and shop.images() == before
+    assert not restart(shop)["failed"]
+
+
+def test_a_deploy_waits_for_a_registry_that_needs_15_s_for_each_endpoint(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+    raw = FakeEngine.raw
+
+    def slow(engine: FakeEngine, call: Call, timeout: float) -> bytes:
+        if call.path.startswith("/distribution/") and timeout <= 3 * 15:
+            raise EngineUnreachable("timed out")
+        return raw(engine, call, timeout)
+
+    monkeypatch.setattr(FakeEngine, "raw", slow)
+    for build in ("one", "two"):
+        reference = push(shop, build)
+        assert "did not answer" not in str(shop.apply("latest"))
+        assert shop.images() == {"shop_web": reference}
+
+
+HUB_DENIES = Refusal(403, "denied: requested access to the resource is denied")
+PING_TIMES_OUT = Refusal(500, 'Get "https://registry-1.docker.io/v2/": context deadline exceeded')
+
+
+@pytest.mark.parametrize(
+    ("image", "error", "on_manager", "is_doubted"),
+    [
+        (LATEST, DOWN, "", True),
+        (LATEST, DOWN, "pulled", True),
+        (LATEST, DOWN, "built", False),
+        (LATEST, Refusal(401, "unauthorized"), "in containerd", True),
+        (LATEST, Refusal(404, "manifest unknown"), "in containerd", False),
+        ("acme/shop:1", HUB_DENIES, "pulled", True),
+        ("acme/shop:1", HUB_DENIES, "in containerd", False),
+        ("shop:1", DOWN, "", False),
+        ("shop:1", PING_TIMES_OUT, "", True),
+        ("shop:1", EngineUnreachable("timed out"), "", True),
+    ],
+)
+def test_a_deploy_of_a_service_without_a_digest_fails_only_if_its_image_comes_from_the_failing_registry(
+    shop: Shop, monkeypatch: pytest.MonkeyPatch, image: str, error: Exception, on_manager: str, is_doubted: bool
+) -> None:
+    run_services(shop, {"name": "web", "image": image, "check_image": False})
+    if on_manager:
+        digests = [] if on_manager == "built" else [f"{image.rpartition(':')[0]}@sha256:1"]
+        shop.engine.images[image] = {"Id": "sha256:1", "RepoDigests": digests}
+    if on_manager == "in containerd":
+        info = documents.info
+        store = [["driver-type", "io.containerd.snapshotter.v1"]]
+        monkeypatch.setattr(documents, "info", lambda engine: {**info(engine), "DriverStatus": store})
+    shop.registry.error = error
+    result = run_services(shop, {"name": "web", "image": image}, _compare_tags=True)
+    assert result["failed"] == is_doubted
+    assert not is_doubted or "`check_image: false`" in result["msg"]
+
+
+LOCAL = {"image": "shop:latest"}
+
+
+def build_on_the_manager(shop: Shop, monkeypatch: pytest.MonkeyPatch, *builds: str) -> None:
+    """The containers of the present tasks have the first of these builds, and those of later tasks the last one."""
+    shop.registry.error = HUB_DENIES
+    shop.engine.images["shop:latest"] = {"Id": f"sha256:{builds[-1]}", "RepoDigests": []}
+    old = {task["Status"]["ContainerStatus"]["ContainerID"] for task in shop.engine.managed().tasks}
+    read = containers.read
+
+    def inspect(engine: FakeEngine, path: str) -> object:
+        kind, identity = path.split("/")[1], path.split("/")[-2]
+        if kind != "containers" or identity == kind:
+            return read(engine, path)
+        return {"Image": f"sha256:{builds[0] if identity in old else builds[-1]}"}
+
+    monkeypatch.setattr(containers, "read", inspect)
+
+
+@pytest.mark.parametrize("entry", [{}, {"check_image": False}], ids=["default", "check_image"])
+def test_only_a_deploy_brings_a_new_build_of_the_manager(
+    shop: Shop, monkeypatch: pytest.MonkeyPatch, entry: Json
+) -> None:
+    shop.entry = entry
+    database = {**LOCAL, "volumes": ["data:/var/lib/mysql"]}
+    define(shop, web={**LOCAL, **AFTER_MIGRATION}, migrate={**JOB, **LOCAL}, db=database)
+    build_on_the_manager(shop, monkeypatch, "first")
+    shop.deploy()
+    old = {task["ID"] for task in shop.engine.managed().tasks}
+    build_on_the_manager(shop, monkeypatch, "first", "second")
+    shop.options = {"_compare_tags": False}
+    assert shop.plan().changes == ()
+    shop.options = {}
+    shop.deploy()
+    swarm = shop.engine.managed()
+    started = [swarm.services[task["ServiceID"]]["Spec"]["Name"] for task in swarm.tasks if task["ID"] not in old]
+    assert started == ["shop_migrate", "shop_web"]
+
+
+def test_a_new_build_on_the_manager_is_refused_if_other_nodes_can_start_the_old_one(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+    define(shop, web=LOCAL)
+    build_on_the_manager(shop, monkeypatch, "first")
+    shop.deploy()
+    shop.add_worker()
+    assert shop.plan().problems == ()
+    build_on_the_manager(shop, monkeypatch, "first", "second")
+    (problem,) = shop.plan().problems
+    assert "node2" in problem and "`swarm_images: {copy: [shop], copy_from: node1}`" in problem
+    shop.entry = {"check_image": False}
+    assert shop.deploy()
+
+
+@pytest.mark.parametrize(
+    ("error", "words"),
+    [
+        ("unknown: current image with 3 vulnerabilities cannot be pulled due to configured policy", "blocks the image"),
+        ("unknown: Tag 2 was deleted or has expired. To pull, revive via time machine", "does not have the image"),
+    ],
+)
+def test_no_task_stops_for_an_image_that_its_registry_refuses(shop: Shop, error: str, words: str) -> None:
+    shop.add_worker()
+    shop.deploy("1")
+    shop.registry.error = Refusal(500, error)
+    (problem,) = shop.plan("2").problems
+    assert words in problem and error in problem
 
 
 @pytest.mark.parametrize("case", ["only on the nodes", "check_image", "database", "digest", "site"])
@@ -287,7 +438,7 @@ def test_without_its_registry_an_earlier_tag_gets_the_digest_that_the_nodes_have
     earlier = shop.images()
     shop.deploy("2")
     shop.registry.error = EngineUnreachable("timed out")
-    shop.deploy("1")
+    assert not shop.apply("1").get("failed")
     assert shop.images() == earlier
 
 

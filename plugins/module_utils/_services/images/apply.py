@@ -19,8 +19,9 @@ from ..._base.engine import client
 from ..._cluster.membership.apply_manager import apply_call
 from ..registries.read_machines import read_machines
 from ..registries.registry import credentials, registry_options
+from ..spec.image_names import in_containerd
 from .plan import Image, Images, listed_as, missing_copies, old_images, plan_images
-from .read import in_containerd, read_digests, read_free_space, read_images, read_layers
+from .read import read_digests, read_free_space, read_images, read_layers
 
 
 class ImagesWork(Reconciliation[Images]):

@@ -17,7 +17,7 @@ from ..._base.core.plan import Call
 from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import dig
 from ..._base.engine.client import Engine
-from ..spec.image_names import registry_of
+from ..spec.image_names import in_containerd, registry_of
 from .plan import Images, chain_ids, listed_as
 
 CONTAINERD_ROOT = "/var/lib/containerd"
@@ -30,11 +30,6 @@ def read_images(engine: Engine, with_containers: bool) -> Images:
     containers = engine.get("/containers/json", {"all": "true"}) or () if with_containers else ()
     used = frozenset(str(container["ImageID"]) for container in containers)
     return Images({name: identity for name, identity in ids.items() if "<none>" not in name}, used)
-
-
-def in_containerd(info: Mapping[str, Any]) -> bool:
-    """Return whether containerd stores the images of the host, as on new installations of Engine 29."""
-    return any("containerd" in str(value) for _name, value in info.get("DriverStatus") or ())
 
 
 def read_free_space(info: Mapping[str, Any]) -> int:

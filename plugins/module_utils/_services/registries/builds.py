@@ -15,15 +15,17 @@ that one. The label of a version 1.x only shows whether the tag has moved since.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..._base.core.errors import about
 from ..._base.core.image_name import ImageName
 from ..._base.core.plan import Problem
 from ..._base.core.table import Document, Json
+from ..._base.core.wording import list_names
 from ..._base.old_formats.images import DEPLOYED_LABEL, labeled_digest
 from ..spec.image_names import image_name_of
-from .pulls import Answer, Reply
+from .pulls import Answer, Reply, Target
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,8 @@ class TagUser:
     kept: str = ""
     """The build unless it gets the newest one: its own, that of the release to which it returns, or that of its stack."""
     never_worked: bool = False
+    is_local: bool = False
+    """Whether the image of the service was built or loaded on the nodes, and comes from no registry."""
 
     @property
     def wants_newest(self) -> bool:
@@ -75,7 +79,7 @@ def choose(user: TagUser, answer: Answer | None, on_nodes: str = "") -> Choice:
     if user.wants_newest and newest:
         is_running = newest == user.deployed or (newest == user.labeled and not user.starts_tasks)
         return Choice("" if is_running else newest)
-    doubt = _doubt(user, answer) if answer else None
+    doubt = _doubt(user, answer, on_nodes) if answer else None
     if user.kept:
         return Choice("" if user.kept == user.deployed else user.kept, doubt=doubt, note=_why_it_stays(user, user.kept, newest))
     if user.deployed or not user.starts_tasks:
@@ -89,16 +93,32 @@ def choose(user: TagUser, answer: Answer | None, on_nodes: str = "") -> Choice:
     return Choice(digest, doubt=doubt)
 
 
-def _doubt(user: TagUser, answer: Answer) -> Problem | None:
-    # an image that never had a digest exists only on the nodes
-    if answer.reply is Reply.FOUND or user.is_database or not user.follows or not (user.deployed or user.labeled):
+def _doubt(user: TagUser, answer: Answer, on_nodes: str) -> Problem | None:
+    if answer.reply is Reply.FOUND or user.is_database or not user.follows or user.is_local:
+        return None
+    # with a tag that is new to the swarm, each task pulls the newest build, or fails
+    if not (user.has_tag or user.kept or on_nodes):
         return None
     fixes = {
         Reply.MISSING: "Push the tag again, or correct `image`",
         Reply.DENIED: "Add the registry to swarm_registries, or correct its credentials there",
+        Reply.BLOCKED: "Push a build that the registry accepts, or allow this one there",
     }
     reason = f"it is not known whether the tag {user.image.tag} has moved, because the request to its registry failed ({answer.error})"
-    return Problem(user.where, reason, fixes.get(answer.reply, "Run the deploy again when the registry answers"))
+    fix = fixes.get(answer.reply, "Run the deploy again when the registry answers")
+    if not (user.kept or user.deployed or user.labeled or on_nodes):
+        fix += ". If you build or load the image on the nodes, set `check_image: false` in the entry"
+    return Problem(user.where, reason, fix)
+
+
+def uncopied_build(where: str, image: ImageName, targets: Sequence[Target], manager: str) -> Problem | None:
+    """Refuse new tasks for an image that was built again on the manager, if other nodes would start them with their own copy."""
+    others = sorted(target.name for target in targets if not target.is_here)
+    if not others:
+        return None
+    reason = f"the image {image.tag} was built again on {manager}, and new tasks on {list_names(others)} would not get this build"
+    copy = f"To copy it to the nodes, set `swarm_images: {{copy: [{image.repository}], copy_from: {manager}}}`"
+    return Problem(where, reason, f"{copy}. If you have loaded it there, set `check_image: false` in the entry")
 
 
 def _why_it_stays(user: TagUser, kept: str, newest: str) -> str:

@@ -18,12 +18,18 @@ from ..._base.core.wording import list_names
 
 @dataclass(frozen=True)
 class LostBuild:
-    """`lacking` and `having` name the nodes on which a task can start. `newest` is the digest of the tag, if that still exists."""
+    """`lacking` and `having` name the nodes on which a task can start. `newest` is the digest of the tag, if that still exists.
+
+    Only a running task shows that another node has the build. With `may_be_left`, a task that has ended can have left it on a node.
+    `blocked` has the words of a registry that has the build, and refuses it.
+    """
 
     image: ImageName
     lacking: Sequence[str]
     having: Sequence[str]
     newest: str = ""
+    may_be_left: bool = False
+    blocked: str = ""
 
     def problem(self, where: str, service: Document, needs_digest: bool = False, is_return: bool = False) -> Problem:
         """Return the refusal of new tasks. A deploy does not follow the tag of a service that `needs_digest` in its entry.
@@ -31,12 +37,14 @@ class LostBuild:
         For a return to an earlier release, the newest build is the one to get away from.
         """
         nodes = list_names(self.lacking)
-        reason = f"the registry no longer has its build {self.image}, and no task has run it on {nodes}, so new tasks can fail there"
+        loss = f"blocks its build {self.image} ({self.blocked})" if self.blocked else f"no longer has its build {self.image}"
+        reason = f"the registry {loss}, and no task runs it on {nodes}, so new tasks can fail there"
         stack = stack_of(service)
         command = f"stack -e stack={stack}" if stack else f"service -e service={service['Spec']['Name']}"
         deploy = f"run `ansible-playbook meshwork.swarm.{command}`"
         if is_return or not self.newest:
-            fixes = [f"Push this build again, or set another `image` and {deploy}"]
+            mend = "Allow this build in the registry" if self.blocked else "Push this build again"
+            fixes = [f"{mend}, or set another `image` and {deploy}"]
         elif needs_digest:
             fixes = [f"To deploy the newest build, write `image: {self.image.with_digest(self.newest)}` and {deploy}"]
         else:
@@ -44,4 +52,6 @@ class LostBuild:
         if self.having:
             pause = f"To start this build only on {list_names(self.having)}, set the availability of {nodes} to pause"
             fixes.insert(0 if is_return else 1, pause)
+        if is_return and self.may_be_left:
+            fixes.append("If `docker image ls --digests` shows this build on the nodes, set `check_image: false` in the entry")
         return Problem(where, reason, ". ".join(fixes))

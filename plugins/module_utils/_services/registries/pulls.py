@@ -22,7 +22,10 @@ WAY_AROUND = "To deploy without this test, set `check_image: false` in the entry
 # The Engine returns some answers of a registry as HTTP 500, with their text.
 _DENIED = re.compile("unauthorized|denied:|no basic auth credentials|authentication required", re.IGNORECASE)
 _LIMITED = re.compile("toomanyrequests|too many requests|HTTP 429", re.IGNORECASE)
-_MISSING = re.compile("manifest unknown|name unknown|unknown: .*not found", re.IGNORECASE)
+_MISSING = re.compile("manifest unknown|name unknown|unknown: .*(not found|deleted or has expired)", re.IGNORECASE)
+# The Engine writes "unknown: " before a status 4xx with a registry's own code, such as that of a policy of Harbor.
+_BLOCKED = re.compile("(^|: )unknown: (?!unknown error|.*<html)", re.IGNORECASE)
+_TIMED_OUT = re.compile("no answer within|timeout|deadline exceeded", re.IGNORECASE)
 _UNTRUSTED = re.compile("server gave HTTP response to HTTPS client|x509: ")
 MACHINES = {"amd64": "x86_64", "arm64": "aarch64", "386": "i386", "loong64": "loongarch64"}
 """The architectures of images for which the kernel and QEMU have other names."""
@@ -35,6 +38,7 @@ class Reply(Enum):
     FOUND = "found"
     MISSING = "missing"
     DENIED = "denied"
+    BLOCKED = "blocked"
     LIMITED = "limited"
     SILENT = "silent"
 
@@ -53,6 +57,15 @@ class Answer:
     def is_untrusted(self) -> bool:
         """Whether Docker rejects the registry itself. Unlike an outage, this lasts until Docker has other settings."""
         return bool(_UNTRUSTED.search(self.error))
+
+    @property
+    def has_timed_out(self) -> bool:
+        return self.reply is Reply.SILENT and bool(_TIMED_OUT.search(self.error))
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether no node can pull the image, whatever its credentials."""
+        return self.reply in (Reply.MISSING, Reply.BLOCKED)
 
 
 @dataclass(frozen=True)
@@ -105,7 +118,7 @@ class Pull:
 class Copies:
     """What a manager knows about an image that its registry does not return.
 
-    `on_a_node`: this node has the image, or a task has run with it. `may_be_loaded`: another node can have built or loaded it.
+    `on_a_node`: this node has the image, or a task runs with it. `may_be_loaded`: another node can have built or loaded it.
     """
 
     on_a_node: bool
@@ -131,6 +144,8 @@ def read_refusal(error: EngineError) -> Answer:
         return Answer(Reply.DENIED, error=text)
     if _MISSING.search(text):
         return Answer(Reply.MISSING, error=text)
+    if _BLOCKED.search(text):
+        return Answer(Reply.BLOCKED, error=text)
     return Answer(Reply.SILENT, error=text)
 
 
@@ -149,6 +164,9 @@ def judge_pull(pull: Pull, answer: Answer, copies: Copies) -> Problem | str:
     if answer.reply is Reply.MISSING or local_name:
         reason = f"{pull.registry} does not have the image {pull.image} ({answer.error})"
         fix = "Push it, or correct its name"
+    elif answer.reply is Reply.BLOCKED:
+        reason = f"{pull.registry} blocks the image {pull.image} ({answer.error})"
+        fix = "Push a build that it accepts, or allow this one in the registry"
     elif logs_in:
         reason = f"{pull.registry} refuses the credentials for {pull.image} ({answer.error})"
         fix = "Correct them in swarm_registries, or correct the name of the image"

@@ -44,14 +44,14 @@ class RunningBuilds:
         answers = self.tests.answers(tags.values())
         old = {name: image for name, image in stored.items() if answers[tags[name]].digest != image.digest}
         # a registry that does not answer for the tag is not asked again
-        answered = [name for name in old if answers[tags[name]].reply in (Reply.FOUND, Reply.MISSING)]
+        answered = [name for name in old if answers[tags[name]].reply is Reply.FOUND or answers[tags[name]].is_lost]
         answers = self.tests.answers(str(old[name]) for name in answered)
         lost = self.lost(service for service in services if service["Spec"]["Name"] in answered)
         return {
             name: {
                 "is_unknown": name not in answered,
                 "has_moved": image.has_tag and bool(answers[tags[name]].digest),
-                "is_lost": name in answered and answers[str(image)].reply is Reply.MISSING,
+                "is_lost": name in answered and answers[str(image)].is_lost,
                 "lacking": list(lost[name].lacking) if name in lost else [],
             }
             for name, image in old.items()

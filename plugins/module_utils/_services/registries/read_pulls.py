@@ -9,7 +9,8 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from functools import cached_property
+from contextlib import suppress
+from functools import cached_property, partial
 from typing import Any
 
 from ..._base.core.errors import EngineError, EngineUnreachable
@@ -19,10 +20,12 @@ from ..._base.core.plan import Call, Problem, Step
 from ..._base.core.reconcile import PARALLEL_STEPS
 from ..._base.core.table import Document, dig
 from ..._base.engine.client import Engine
+from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import node_name
-from ..spec.image_names import HUB, image_of, registry_of
+from ..spec.image_names import HUB, image_name_of, image_of, in_containerd, registry_of
+from ..spec.model import is_job
 from ..spec.scheduling import Candidates
-from ..spec.tasks import is_running, same_template
+from ..spec.tasks import created, is_running, of_iteration, same_template
 from .builds import deployed_digest
 from .logins import Logins
 from .lost_builds import LostBuild
@@ -41,6 +44,8 @@ from .pulls import (
 from .read_machines import read_machines
 
 ANSWER_SECONDS = 5.0
+PULL_SECONDS = 65.0
+"""The wait for an image that the nodes must pull. The Engine first pings each mirror and endpoint of a registry, for up to 15 s."""
 
 
 class PullTests:
@@ -53,13 +58,13 @@ class PullTests:
         self._here = here
         self._answers: dict[str, Answer] = {}
         self._silent: dict[str, Answer] = {}
-        self._on_this_node: dict[str, bool] = {}
+        self._on_this_node: dict[str, Document | None] = {}
 
-    def answers(self, images: Iterable[str]) -> Mapping[str, Answer]:
+    def answers(self, images: Iterable[str], seconds: float = ANSWER_SECONDS) -> Mapping[str, Answer]:
         """Ask for these images, and return all answers so far."""
         unasked = sorted(set(images) - set(self._answers))
         with ThreadPoolExecutor(PARALLEL_STEPS) as pool:
-            self._answers.update(zip(unasked, pool.map(self._read_answer, unasked)))
+            self._answers.update(zip(unasked, pool.map(partial(self._read_answer, seconds=seconds), unasked)))
         # the registry need not be asked again for the build that it has just named
         for image in unasked:
             name, digest = ImageName.parse(image), self._answers[image].digest
@@ -82,15 +87,63 @@ class PullTests:
         nodes = [node for node in self._read_nodes().active(values) if node.id not in without]
         holders = self._nodes_with(str(image))
         lacking = sorted(node_name(node) for node in nodes if node.id not in holders)
-        if not lacking or self.answers([str(image)])[str(image)].reply is not Reply.MISSING:
+        if not lacking or not self.answers([str(image)])[str(image)].is_lost:
             return None
+        answer = self._answers[str(image)]
         having = sorted(node_name(node) for node in nodes if node.id in holders)
         newest = self.answers([image.tag])[image.tag].digest if image.has_tag else ""
-        return LostBuild(image, lacking, having, newest)
+        may_be_left = any(node.id in self._nodes_with(str(image), or_ended=True) for node in nodes)
+        return LostBuild(image, lacking, having, newest, may_be_left, answer.error if answer.reply is Reply.BLOCKED else "")
 
     def is_known(self, image: str) -> bool:
-        """Return whether a node has an image, so that its name is no typo."""
-        return bool(self._nodes_with(image))
+        """Return whether a node has had an image, so that its name is no typo."""
+        return bool(self._nodes_with(image, or_ended=True))
+
+    def is_only_on_nodes(self, tag: str) -> bool:
+        """Return whether an image comes from no registry, if the request for its tag has named no build."""
+        answer, image = self._answers[tag], self._image_here(tag)
+        if answer.reply is Reply.MISSING:
+            return True
+        if image is not None:
+            repository = ImageName(tag).repository
+            if not any(ImageName.parse(name).repository == repository for name in image.get("RepoDigests") or ()):
+                return True
+            # containerd also gives a digest to an image that was built or loaded
+            if not in_containerd(self._engine.get("/info")):
+                return False
+        # the name of a local build means Docker Hub, which denies it, or which a host without internet cannot reach
+        return registry_of(tag) == HUB and answer.reply in (Reply.DENIED, Reply.SILENT) and not answer.has_timed_out
+
+    def is_built_again(self, service: Document) -> bool:
+        """Return whether this node has a newer image under the tag of a service than one of its tasks."""
+        name = image_name_of(service["Spec"])
+        image = None if name.digest else self._image_here(name.tag)
+        if image is None:
+            return False
+        tasks = [task for task in self._started if task.get("ServiceID") == service["ID"] and _image_of_task(task).key == name.key]
+        current = of_iteration(service, tasks) if is_job(service) else filter(is_running, tasks)
+        return any(self._has_older_image(task, image) for task in current)
+
+    def _has_older_image(self, task: Document, image: Document) -> bool:
+        if task.get("NodeID") == self._here:
+            with suppress(EngineError):
+                container = self._engine.get(f"/containers/{task['Status']['ContainerStatus']['ContainerID']}/json")
+                return bool(container["Image"] != image["Id"])
+        # only its own node knows the image of a container
+        return created(task) < (instant(str(image.get("Created") or "")) or 0.0)
+
+    def targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
+        """Return the nodes on which a task of a service can start. `with_image` has the IDs of those that have its image."""
+        targets = []
+        for node in self._read_nodes().active(service.values):
+            platform = dig(node.document, ("Description", "Platform")) or {}
+            machines = read_machines(platform, emulated=node.id == self._here and self._engine.on_this_host)
+            targets.append(Target(node_name(node), machines, node.id in with_image, node.id == self._here))
+        return targets
+
+    @property
+    def this_node(self) -> str:
+        return next(node_name(node) for node in self._read_nodes().nodes if node.id == self._here)
 
     def runs(self, service_id: str) -> bool:
         """Return whether a service has a task to lose."""
@@ -129,29 +182,37 @@ class PullTests:
         suitable = {node.id for node in self._read_nodes().suitable(after.values)}
         return any(task.get("ServiceID") == before.id and is_running(task) and task["NodeID"] not in suitable for task in self._tasks)
 
-    def judge(self, pulls: Sequence[Pull], services: Mapping[str, Item]) -> tuple[list[Problem], list[str]]:
-        """Return at most one problem and one warning for each image, since services often share one."""
+    def judge(self, pulls: Sequence[Pull], services: Mapping[str, Item], returning: Collection[str]) -> tuple[list[Problem], list[str]]:
+        """Return at most one problem and one warning for each image, since services often share one.
+
+        The services that are `returning` to an earlier release may try the image that its ended tasks can have left.
+        """
+        self.answers((pull.image for pull in pulls if pull.starts_tasks and not self.is_known(pull.image)), PULL_SECONDS)
         self.answers(pull.image for pull in pulls)
         problems: dict[str, Problem] = {}
         warnings: dict[str, str] = {}
         for pull in pulls:
-            answer = self._answers[pull.image]
-            if answer.reply is Reply.FOUND:
-                verdict: Problem | str = self._architecture(pull, answer, services[pull.service])
-            elif answer.reply is Reply.LIMITED:
-                verdict = judge_rate_limit(pull, answer, self._targets(services[pull.service], self._nodes_with(pull.image)))
-            else:
-                verdict = judge_pull(pull, answer, self._copies(pull, services[pull.service]))
+            verdict = self._verdict(pull, services[pull.service], pull.service in returning)
             if isinstance(verdict, Problem):
                 problems.setdefault(pull.image, verdict)
             elif verdict:
                 warnings.setdefault(pull.image, verdict)
         return list(problems.values()), list(warnings.values())
 
+    def _verdict(self, pull: Pull, service: Item, is_returning: bool) -> Problem | str:
+        answer = self._answers[pull.image]
+        if answer.reply is Reply.FOUND:
+            return self._architecture(pull, answer, service)
+        holders = self._nodes_with(pull.image, or_ended=is_returning)
+        if answer.reply is Reply.LIMITED:
+            return judge_rate_limit(pull, answer, self.targets(service, holders))
+        is_open = not holders and (answer.reply in (Reply.MISSING, Reply.DENIED) or answer.is_untrusted)
+        return judge_pull(pull, answer, Copies(bool(holders), is_open and self._may_be_loaded(pull, service)))
+
     def _architecture(self, pull: Pull, answer: Answer, service: Item) -> Problem | str:
         if not answer.architectures or not pull.starts_tasks:
             return ""
-        targets = self._targets(service)
+        targets = self.targets(service)
         unfit = [target for target in targets if not target.can_run(answer)]
         if unfit and self._is_emulated(pull, service, answer):
             return ""
@@ -161,45 +222,36 @@ class PullTests:
         """Return whether a task already runs an image with these architectures on a node of another one."""
         tasks = [task for task in self._tasks if task.get("ServiceID") == service.id and is_running(task)]
         nodes = {task["NodeID"] for task in tasks if str(_image_of_task(task)) == pull.old_image}
-        if not any(target.has_image and not target.can_run(answer) for target in self._targets(service, nodes)):
+        if not any(target.has_image and not target.can_run(answer) for target in self.targets(service, nodes)):
             return False
         # the tag can have moved to the new build
         old = str(ImageName(ImageName.parse(pull.old_image).name, pull.old_digest))
         self.answers([old])
         return self._answers[old].architectures == answer.architectures
 
-    def _targets(self, service: Item, with_image: Collection[str] = ()) -> list[Target]:
-        targets = []
-        for node in self._read_nodes().active(service.values):
-            platform = dig(node.document, ("Description", "Platform")) or {}
-            machines = read_machines(platform, emulated=node.id == self._here and self._engine.on_this_host)
-            targets.append(Target(node_name(node), machines, node.id in with_image, node.id == self._here))
-        return targets
-
-    def _nodes_with(self, image: str) -> set[str]:
-        """Return the IDs of the nodes that are known to have an image."""
-        nodes = self._holders.get(ImageName.parse(image).key, set())
+    def _nodes_with(self, image: str, or_ended: bool = False) -> set[str]:
+        """Return the IDs of the nodes that have an image. After a task has ended, `docker system prune` can have removed it."""
+        tasks = self._started_by_image.get(ImageName.parse(image).key, ())
+        nodes = {task["NodeID"] for task in tasks if task["Status"]["State"] == "running"}
+        if or_ended:
+            nodes.update(task["NodeID"] for task in tasks if task["NodeID"] != self._here)
         return {*nodes, self._here} if self._is_here(image) else nodes
 
-    def _read_answer(self, image: str) -> Answer:
+    def _read_answer(self, image: str, seconds: float) -> Answer:
         registry = registry_of(image)
         # one wait for each registry, whatever the number of its images
         if registry in self._silent:
             return self._silent[registry]
         call = Call("GET", f"/distribution/{image}/json", auth=self._logins.headers.get(registry, ""))
         try:
-            return read_answer(json.loads(self._engine.raw(call, ANSWER_SECONDS)))
+            return read_answer(json.loads(self._engine.raw(call, seconds)))
         except EngineError as error:
-            return read_refusal(error)
+            answer = read_refusal(error)
         except EngineUnreachable:
-            self._silent[registry] = Answer(Reply.SILENT, error=f"no answer within {ANSWER_SECONDS:g} s")
-            return self._silent[registry]
-
-    def _copies(self, pull: Pull, service: Item) -> Copies:
-        on_a_node = bool(self._nodes_with(pull.image))
-        answer = self._answers[pull.image]
-        is_open = not on_a_node and (answer.reply is not Reply.SILENT or answer.is_untrusted)
-        return Copies(on_a_node, is_open and self._may_be_loaded(pull, service))
+            answer = Answer(Reply.SILENT, error=f"no answer within {seconds:g} s")
+        if answer.has_timed_out:
+            self._silent[registry] = answer
+        return answer
 
     def _may_be_loaded(self, pull: Pull, service: Item) -> bool:
         """Return whether the tasks can get an image that the registry refuses. A manager cannot see the images of other nodes."""
@@ -224,13 +276,15 @@ class PullTests:
         return self._answers[pull.old_image].reply is Reply.FOUND
 
     def _is_here(self, image: str) -> bool:
-        """Return whether this node has an image."""
+        return self._image_here(image) is not None
+
+    def _image_here(self, image: str) -> Document | None:
+        """Return an image of this node, if it has it."""
         if image not in self._on_this_node:
             try:
-                self._engine.get(f"/images/{image}/json")
-                self._on_this_node[image] = True
+                self._on_this_node[image] = self._engine.get(f"/images/{image}/json")
             except EngineError:
-                self._on_this_node[image] = False
+                self._on_this_node[image] = None
         return self._on_this_node[image]
 
     @cached_property
@@ -242,10 +296,8 @@ class PullTests:
         return [task for task in self._tasks if dig(task, ("Status", "ContainerStatus", "ContainerID"))]
 
     @cached_property
-    def _holders(self) -> Mapping[str, set[str]]:
-        """The IDs of the nodes on which a task has started, by the key of its image."""
-        pairs = grouped((_image_of_task(task).key, str(task.get("NodeID"))) for task in self._started)
-        return {key: set(nodes) for key, nodes in pairs.items()}
+    def _started_by_image(self) -> Mapping[str, Sequence[Document]]:
+        return grouped((_image_of_task(task).key, task) for task in self._started)
 
 
 def _image_of_task(task: Document) -> ImageName:

@@ -50,6 +50,7 @@ def read_swarm(run: Rollout) -> Services:
     services = replace(services, stuck=stuck, unverified=run.verification.recorded)
     if not (run.watch and run.watch.applied):
         services = replace(services, stale=run.listed.stale(defined, run.announced))
+    run.state.forced.update(run.images.forced_by_builds(run.requested, services))
     run.requested = _with_builds(run, services)
     services = run.images.with_configs(services)
     # a run without steps plans again during its wait

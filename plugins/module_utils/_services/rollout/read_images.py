@@ -14,15 +14,17 @@ from typing import Any
 from ..._base.core.context import ServicesContext
 from ..._base.core.image_name import ImageName
 from ..._base.core.item import Item
-from ..._base.core.plan import Plan, Problem
+from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.stack import stack_of
 from ..planner.model import RequestedServices, Services
 from ..planner.plan import plan_services
+from ..planner.returns import is_return
 from ..planner.tag_users import find_tag_users, is_database, tag_of
-from ..registries.builds import Choice, TagUser, choose
+from ..registries.builds import Choice, TagUser, choose, uncopied_build
 from ..registries.lost_builds import LostBuild
-from ..registries.read_pulls import PullTests
-from ..spec.image_names import image_of
+from ..registries.read_pulls import PULL_SECONDS, PullTests
+from ..spec.image_names import image_name_of, image_of
+from ..spec.model import forced_updates
 from ..spec.tasks import same_template
 
 WRITES = ("create", "update")
@@ -41,6 +43,7 @@ class Images:
         # a wave sees only a part of its stack, and a tag can move between two waves
         self._of_all_waves = context.builds
         self._choices: dict[TagUser, Choice] = {}
+        self._built_again: list[str] = []
         self._replaced: dict[str, tuple[Item, Item]] = {}
         """Each entry that has got a digest, without and with it."""
         self._draft: tuple[RequestedServices, Services, Plan[Services]] | None = None
@@ -59,6 +62,20 @@ class Images:
             written, chosen = self._replaced.get(item.name, (item, item))
             items.append(written if item is chosen else item)
         return replace(requested, items=tuple(items))
+
+    def forced_by_builds(self, requested: RequestedServices, found: Services) -> dict[str, int]:
+        """Return the forced updates that bring an image which was built again on this node. Without a digest, the spec stays the same."""
+        if not self.asks:
+            return {}
+        services = {service.name: service for service in found.items}
+        self._built_again = []
+        for entry in requested.items:
+            service, image = services.get(entry.name), tag_of(entry)
+            if not (service and image and entry.name in self._following) or image.key != image_name_of(service.document["Spec"]).key:
+                continue
+            if self._pulls().is_built_again(service.document) and not is_database(entry, service, found):
+                self._built_again.append(entry.name)
+        return {name: forced_updates(services[name].document) + 1 for name in self._built_again}
 
     def with_builds(self, requested: RequestedServices, found: Services, failing: Collection[str]) -> RequestedServices:
         """Return the request in which each entry that needs another build has its digest."""
@@ -106,12 +123,14 @@ class Images:
         if not any(user.asks for user in users):
             return {user: choose(user, None) for user in users}
         pulls = self._pulls()
-        answers = pulls.answers(user.image.tag for user in users if user.asks)
+        answers = pulls.answers((user.image.tag for user in users if user.asks), PULL_SECONDS)
         choices = {}
         for user in users:
             answer = answers[user.image.tag] if user.asks else None
             on_nodes = pulls.last_digest(user.image.tag) if answer and user.starts_tasks and not user.deployed else ""
-            choices[user] = choose(user, answer, on_nodes)
+            has_no_digest = user.has_tag and not (user.deployed or user.labeled or user.kept)
+            is_local = bool(answer and answer.error) and user.follows and has_no_digest and pulls.is_only_on_nodes(user.image.tag)
+            choices[user] = choose(replace(user, is_local=is_local), answer, on_nodes)
         return choices
 
     def _without_lost_build(self, user: TagUser, service: Item | None) -> TagUser:
@@ -127,20 +146,41 @@ class Images:
             return plan
         if refusals := tuple(choice.refusal for choice in self._choices.values() if choice.refusal):
             return replace(plan, problems=refusals)
-        problems, warnings = self._test_pulls(requested, plan)
-        written = {step.name for step in plan.steps if step.action in WRITES}
-        stacks = {stack_of(item.document) for item in plan.after.items if item.name in written} - {""}
+        writes = [step for step in plan.steps if step.action in WRITES]
+        before = {service.name: service for service in plan.before.items}
+        returning = {step.name for step in writes if requested.rolls_back or _is_way_back(step, before.get(step.name), plan.before)}
+        problems, warnings = self._test_pulls(requested, plan, returning)
+        problems += self._uncopied_builds(requested, plan)
+        releases = {item.name: stack_of(item.document) or f"service {item.name}" for item in plan.after.items}
         faults = []
         for user, choice in self._choices.items():
-            if choice.doubt and (user.name in written or user.stack in stacks):
+            if not choice.doubt:
+                continue
+            changing = {step.name for step in writes if releases.get(step.name) == releases.get(user.name)}
+            if changing & returning:
                 warnings.append(str(choice.doubt))
-            elif choice.doubt:
+            elif changing:
+                # the new settings, or a migration, would meet the old build
+                fix = f"{choice.doubt.fix}. The playbook `site` applies the changes with the present build"
+                problems.append(replace(choice.doubt, fix=fix))
+            else:
                 faults.append(choice.doubt)
         notes = tuple(choice.note for choice in self._choices.values() if choice.note)
         plan = replace(plan, faults=(*plan.faults, *faults), notes=(*plan.notes, *notes))
         return replace(plan, problems=tuple(problems), warnings=(*plan.warnings, *warnings))
 
-    def _test_pulls(self, requested: RequestedServices, plan: Plan[Services]) -> tuple[list[Problem], list[str]]:
+    def _uncopied_builds(self, requested: RequestedServices, plan: Plan[Services]) -> list[Problem]:
+        after = {service.name: service for service in plan.after.items}
+        problems = []
+        for entry in requested.items:
+            image = tag_of(entry)
+            if image and entry.name in self._built_again and entry.name not in requested.untested:
+                problems.append(uncopied_build(entry.where, image, self._pulls().targets(after[entry.name]), self._pulls().this_node))
+        return [problem for problem in problems if problem]
+
+    def _test_pulls(
+        self, requested: RequestedServices, plan: Plan[Services], returning: Collection[str]
+    ) -> tuple[list[Problem], list[str]]:
         """Return the problems and the warnings about the images of new tasks."""
         tests = self._pulls()
         entries = {item.name: item for item in requested.items if item.state == "present" and item.name not in requested.untested}
@@ -153,7 +193,7 @@ class Images:
                 starting.setdefault(name, before[name].values["image"])
         builds = {name: self._lost(image, before.get(name), after[name], plan.before) for name, image in sorted(starting.items())}
         lost = {name: build for name, build in builds.items() if build}
-        problems, warnings = tests.judge([pull for pull in pulls if pull.service not in lost], after)
+        problems, warnings = tests.judge([pull for pull in pulls if pull.service not in lost], after, returning)
         for name, build in lost.items():
             written = self._replaced[name][0] if name in self._replaced else entries[name]
             has_digest = "image" in written.values and not tag_of(written) and not requested.rolls_back
@@ -175,14 +215,25 @@ class Images:
         return None
 
 
+def _is_way_back(step: Step, current: Item | None, found: Services) -> bool:
+    """Return whether an update returns to the last release that worked, or to the tag before the present one."""
+    if current is None:
+        return False
+    spec = current.document["Spec"]
+    if is_return(found, step.name, step.call.body) and not is_return(found, step.name, spec):
+        return True
+    earlier = found.worked.get(step.name) or current.document.get("PreviousSpec") or spec
+    return image_name_of(step.call.body).tag == image_name_of(earlier).tag != image_name_of(spec).tag
+
+
 def _may_try(service: Item, build: LostBuild, found: Services, runs: bool) -> bool:
     """Return whether a service has nothing to lose with a lost build. Docker also tries the nodes that have it."""
     worked = image_of(found.worked.get(service.name) or {})
     is_way_back = worked == str(build.image) and worked != service.values["image"]
     if runs:
-        return is_way_back and bool(build.having)
+        return is_way_back and build.may_be_left
     # Docker keeps few old tasks, so it can have forgotten the node on which the build has worked
-    return is_way_back or bool(build.having)
+    return is_way_back or build.may_be_left
 
 
 def _with_image(entry: Item, image: ImageName) -> Item:

@@ -42,6 +42,11 @@ def registry_of(image: str) -> str:
     return host(first) if named else HUB
 
 
+def in_containerd(info: Mapping[str, Any]) -> bool:
+    """Return whether containerd stores the images of the host, as on new installations of Engine 29."""
+    return any("containerd" in str(value) for _name, value in info.get("DriverStatus") or ())
+
+
 def with_references(services: Iterable[Mapping[str, Any]], references: Mapping[str, str]) -> list[Json]:
     """Return the services with the references of their images."""
     entries = []
