@@ -14,8 +14,8 @@ from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from flushes.judge import LIMITED, OPEN, rule_faults, traffic_faults, wrong_answers
-from flushes.steps import CONTAINER, FLUSHES, HOST_MODE, OLD_COPY, SAVE, Step, draw
+from flushes.judge import rule_faults, stranger, traffic_faults, user_faults, wrong_answers
+from flushes.steps import CONTAINER, FLUSHES, HOST_MODE, LIMITED, OLD_COPY, OPEN, SAVE, USER_RULES, Step, draw
 from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible
 
@@ -110,6 +110,7 @@ class Sequence:
         self.running: dict[int, str] = {}
         self.flushes: list[tuple[float, float, str]] = []
         self.repairs = 0
+        self.user_rules = USER_RULES["no rule"]
 
     def flush(self, kind: str, delay: float = 0.0) -> None:
         time.sleep(delay)
@@ -117,8 +118,17 @@ class Sequence:
         self.machines.shell(self.node, FLUSHES[kind])
         self.flushes.append((began, time.monotonic(), kind))
 
+    def load_user_rules(self, name: str) -> None:
+        """The same requests judge these rules now, and after the flush."""
+        self.user_rules = USER_RULES[name]
+        self.machines.everywhere(self.user_rules.command)
+        # the guard notes a change within this time
+        time.sleep(WINDOW)
+        assert user_faults(self.machines, self.node, self.running, self.user_rules) == [], name
+
     def take(self, step: Step) -> None:
         machines, node = self.machines, self.node
+        self.load_user_rules(step.user_rules)
         since = machines.shell(node, f"journalctl --unit {GUARD} --lines 0 --show-cursor").split()[-1]
         engine, before = machines.shell(node, "cat /run/docker.pid"), containers(machines)
         is_new_task = step.action == "restart" and step.kind != CONTAINER
@@ -161,6 +171,7 @@ class Sequence:
 
         def look() -> tuple[list[str], str]:
             faults = rule_faults(self.machines, self.node, self.twin) or traffic_faults(self.machines, self.node, self.twin, self.running)
+            faults = faults or user_faults(self.machines, self.node, self.running, self.user_rules)
             return faults, self.machines.shell(self.node, journal) if faults else ""
 
         faults, _lines = eventually(look, lambda seen: not seen[0] or ASKS_FOR_RUN in seen[1], 90, f"{self.node} is like {self.twin}")
@@ -169,6 +180,7 @@ class Sequence:
     def clear(self) -> None:
         """Save the rules with the ports of this sequence as the old copy for a later one, and remove these ports."""
         self.machines.shell(self.node, SAVE)
+        self.machines.everywhere(USER_RULES["no rule"].command)
         self.machines.shell(self.machines.manager, "docker service ls -qf name=port | xargs -r docker service rm")
         self.machines.everywhere("docker ps -aq --filter 'name=^port[0-9]+$' | xargs -r docker rm -f")
         await_containers(self.machines, {}, set())
@@ -179,7 +191,7 @@ def test_a_flush_breaks_nothing(machines: Machines, ansible: Ansible, figures: l
     sequence = Sequence(machines, ansible, seed)
     steps = list(draw(seed))
     try:
-        with wrong_answers(machines, sequence.node) as answers:
+        with stranger(machines), wrong_answers(machines, sequence.node) as answers:
             for step in steps:
                 sequence.take(step)
     finally:

@@ -21,6 +21,8 @@ from itertools import pairwise, product
 from pathlib import Path
 
 import pytest
+from flushes.judge import stranger, user_faults
+from flushes.steps import FLUSHES, STRANGER, USER_RULES
 from stories import firewalld
 from stories.earlier_release import Release, has_commit
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
@@ -29,8 +31,8 @@ from stories.watching import knocked, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = os.environ.get("GUARD_LAB_NAME") or f"{LAB_NAME}-guard"
-RELEASE = os.environ.get("GUARD_RELEASE") or "5358c5bc"
-"""The commit that builds the swarm: version 1.6.0. Its guard finds no network on Engine 29.10, so test 09afd10b there, too."""
+RELEASE = os.environ.get("GUARD_RELEASE") or "44b82f7f"
+"""The commit that builds the swarm: version 3.0.0."""
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 FULL_SIZE = "-M do -s 1396"
@@ -326,17 +328,23 @@ def pinging(machines: Machines, folder: Path) -> Iterator[None]:
 
 
 def test_a_running_swarm_gets_the_new_guard_without_a_gap(machines: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]) -> None:
-    blocking = "ip xfrm policy list action block"
+    """The old guard has closed a port on each node, because a flush has removed its limit in DOCKER-USER."""
+    limit = f"DOCKER-USER ! -s {STRANGER} -i eth0 -p tcp -m conntrack --ctorigdstport {OF_CONTAINER} -j DROP"
+    on_all_nodes(machines, f"iptables -w -I {limit}; sleep {2 * WINDOW}; {FLUSH}")
+    for node, address in machines.addresses.items():
+        await_journal(machines, node, f"port {OF_CONTAINER}/tcp: a flush removed")
+        eventually(partial(machines.curl, f"http://{address}:{OPEN}"), bool, 60, f"port {OPEN} of {node}")
     with pinging(machines, tmp_path), captured(machines, tmp_path / "wire.pcap") as capture:
         tasks = machines.tasks("web")
-        # The old guard finds only namespaces in this folder. On other Engines, it has no policy to take over.
-        if machines.shell(machines.manager, "find /run/docker/netns -maxdepth 1 -name '*-*'"):
-            eventually(lambda: all(machines.everywhere(blocking).values()), bool, 60, "the policy of the old guard")
-        with polled(machines, [OPEN], timeout=10, interval=0.3) as answers:
+        closed = (2377, 7946, OF_CONTAINER, *LIMITED)
+        with polled(machines, [OPEN], timeout=10, interval=0.3) as answers, knocking(machines, tmp_path, closed) as accepted:
             planned = ansible.playbook("site.yml", *EXTRA).succeeded().planned("firewall")
     assert f"update {GUARD}" in str(planned)
-    assert (answers.failed, machines.tasks("web"), capture.count(VXLAN)) == (0, tasks, 0)
-    assert not any(machines.everywhere(blocking).values())
+    assert (answers.failed, accepted, machines.tasks("web"), capture.count(VXLAN)) == (0, {}, tasks, 0)
+    with stranger(machines):
+        for address in machines.addresses.values():
+            assert machines.curl(f"--interface {STRANGER} http://{address}:{OF_CONTAINER}")
+    machines.everywhere(f"iptables -w -D {limit}")
     machines.everywhere(f"nft list table {HOST_TABLE}")
     figures.append(f"update from {RELEASE} on Engine {machines.engine_versions()[0]}: {answers.total} requests, none lost")
 
@@ -573,22 +581,59 @@ def test_a_neighbor_reaches_after_a_flush_what_it_reached_before(machines: Machi
             eventually(lambda addresses=addresses: reached(addresses), before.__eq__, 60, "the same rules after the pause")
 
 
-def test_a_port_stays_closed_if_a_flush_removes_the_limit_of_another_program(machines: Machines, ansible: Ansible) -> None:
-    node, url = machines.manager, f"http://{machines.addresses[machines.manager]}:{OF_CONTAINER}"
-    limit = f"DOCKER-USER ! -s 198.51.100.7 -i eth0 -p tcp -m conntrack --ctorigdstport {OF_CONTAINER} -j DROP"
-    machines.shell(node, f"iptables -w -I {limit}; sleep {WINDOW}; systemctl restart nftables")
-    await_journal(machines, node, f"port {OF_CONTAINER}/tcp: a flush removed")
-    assert not machines.curl(url)
-    assert f"port {OF_CONTAINER}/tcp: a flush removed" in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
-    machines.shell(node, f"iptables -w -I {limit}")
-    await_journal(machines, node, "removed chain MESHWORK-CLOSED")
-    assert not machines.curl(url)
-    machines.shell(node, "systemctl restart nftables")
-    eventually(lambda: machines.shell(node, "iptables-save"), lambda rules: "MESHWORK-CLOSED" in rules, 60, "the closed port")
-    machines.shell(node, f"systemctl restart {GUARD}")
-    assert not machines.curl(url)
-    machines.shell(node, f"systemctl kill --signal HUP {GUARD}")
-    eventually(lambda: machines.curl(url), bool, 60, "the open port")
+def flush_all_tables(machines: Machines) -> None:
+    """Flush each node with its usual tool, and wait until the guard has restored the rules of Docker."""
+    before = rules_of_docker(machines)
+    on_all_nodes(machines, FLUSHES["all tables"])
+    eventually(lambda: rules_of_docker(machines), before.__eq__, 60, "the same rules")
+
+
+@pytest.mark.parametrize("name", [name for name, rules in USER_RULES.items() if rules.lines])
+def test_each_client_gets_after_a_flush_what_docker_user_gave_it_before(machines: Machines, ansible: Ansible, name: str) -> None:
+    def faults() -> list[str]:
+        return [f"{node}: {fault}" for node in machines.nodes for fault in user_faults(machines, node, [OF_CONTAINER], USER_RULES[name])]
+
+    try:
+        with stranger(machines):
+            on_all_nodes(machines, f"{USER_RULES[name].command}; sleep {WINDOW}")
+            assert faults() == []
+            flush_all_tables(machines)
+            time.sleep(WINDOW)
+            assert faults() == []
+        ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
+    finally:
+        machines.everywhere(USER_RULES["no rule"].command)
+
+
+def test_the_ports_stay_closed_while_docker_user_cannot_be_loaded(machines: Machines, ansible: Ansible) -> None:
+    node = machines.manager
+    urls = [f"http://{machines.addresses[node]}:{port}" for port in (OPEN, OF_CONTAINER)]
+    rule = "-A DOCKER-USER -m set --match-set bans src -j DROP"
+    machines.shell(node, f"ipset create bans hash:ip; iptables -w {rule}; sleep {WINDOW}")
+    machines.shell(node, f"systemctl stop {GUARD}; {FLUSH}; sleep 1; ipset destroy bans; systemctl start {GUARD}")
+    await_journal(machines, node, rule)
+    assert not any(map(machines.curl, urls))
+    assert rule in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
+    machines.shell(node, f"ipset create bans hash:ip; iptables -w {rule}")
+    ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
+    assert all(map(machines.curl, urls))
+    machines.shell(node, f"iptables -w -F DOCKER-USER; sleep {WINDOW}; ipset destroy bans")
+
+
+@pytest.mark.parametrize(
+    "event", ["systemctl restart nftables", "nft flush ruleset", f"set -e; {FLUSH}"], ids=["restart", "flush", "script"]
+)
+def test_an_idle_node_with_nf_tables_closes_its_ports_within_half_a_second(
+    machines: Machines, tmp_path: Path, figures: list[str], event: str
+) -> None:
+    time.sleep(WINDOW)
+    with knocking(machines, tmp_path) as accepted:
+        machines.shell(machines.manager, event)
+        time.sleep(WINDOW + 2)
+    window = max(map(longest_opening, accepted.values()), default=0)
+    figures.append(f"{event.replace(FLUSH, 'iptables -F')} on an idle node: ports open for {window:.2f} s")
+    assert window < 0.5
+    assert "meshwork_closing" not in machines.shell(machines.manager, "nft list tables")
 
 
 def test_events_with_iptables(machines: Machines, judge: Judge) -> None:

@@ -27,14 +27,14 @@ from .backends.apply_iptables import Iptables
 from .backends.apply_iptables_boot import restore_command
 from .backends.apply_nftables import Nftables
 from .blocked import Blocked, ClosedPort
-from .docker_copy.read_copy import can_restore
+from .docker_copy.read_copy import can_restore, read_closed
 from .guard_service.read_networks import read_unprotected
 from .guard_service.read_overlays import read_options_in_use
 from .limits import kept_limits, named_ports, without
 from .published_ports import DockerRules, open_to_all
-from .read_backend import Active, choose, previous_backends, read_active
+from .read_backend import Active, choose, previous_backends, read_active, why_chosen
 from .read_blocked import read_blocked
-from .read_losses import GUARD_SECONDS, follows_firewalld, loss_message, read_losses
+from .read_losses import CHECK_SECONDS, GUARD_SECONDS, follows_firewalld, loss_message, read_losses
 from .read_published_ports import read_docker_rules
 from .read_stale_targets import removal_step
 from .rules import guard
@@ -54,6 +54,7 @@ from .rules.plan import (
     plan,
     replace_previous,
     with_current,
+    with_move,
 )
 from .rules.ssh_guard import read_connection, ssh_problems
 from .summary import Line, summarize
@@ -146,6 +147,8 @@ class FirewallWork(Reconciliation[Observed]):
         previous = self._previous_backends(read_active(self._host)) if self._previous else ()
         others = {name: BACKENDS[name](self._host).read() for name in previous}
         installed = read_guard(self._host, bool(self._guard))
+        if self._guard and (self._docker.closed or installed.closes_ports):
+            self._docker = replace(self._docker, closed=self._still_closed(installed))
         if self._guard and self._docker.runs:
             installed = replace(installed, unprotected=read_unprotected(self._host))
         found = replace(self._backend.read(), previous=others, guard=installed, corrections=self._docker.corrections)
@@ -169,6 +172,13 @@ class FirewallWork(Reconciliation[Observed]):
             found = replace(found, blocked=read_blocked(self._host, found, desired, self._docker, uses))
         return found
 
+    def _still_closed(self, installed: guard.Guard) -> tuple[Problem, ...]:
+        """Let the guard check the rules first. It can be new, or the administrator can just have loaded them."""
+        if installed.outdated or not installed.running:
+            return ()
+        with guard_at_work():
+            return tuple(look_until(lambda: read_closed(self._host), lambda closed: not closed, CHECK_SECONDS))
+
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the steps from the current to the requested rules."""
         if self._desired.present:
@@ -182,6 +192,9 @@ class FirewallWork(Reconciliation[Observed]):
         others = {name: BACKENDS[name](self._host) for name in found.previous}
         removals = {name: plan(ABSENT, found.previous[name], other) for name, other in others.items()}
         planned = replace_previous(tuple(removals.values()), own)
+        if self._desired.present:
+            left = [name for name, removal in removals.items() if removal.steps]
+            planned = with_move(planned, left, why_chosen(self._options["backend"], self._name, self._active))
         rollback = [] if planned.problems else apply_rollback.rollback_actions(own, self._backend)
         rollback += [action for name, removal in removals.items() for action in apply_rollback.rollback_actions(removal, others[name])]
         complete = apply_rollback.with_rollback(planned, rollback, self._desired.confirm_within, os.getpid())
@@ -203,8 +216,8 @@ class FirewallWork(Reconciliation[Observed]):
 
     def _after_flush(self, docker: DockerRules) -> Iterator[Problem]:
         """Yield what a flush has left that only the administrator can mend."""
-        if self._guard is not False and docker.closed:
-            yield guard.closed_problem(docker.closed)
+        if self._guard is not False:
+            yield from docker.closed
         if self._desired.present:
             yield from (guard.replaced_problem(table, 4) for table in docker.replaced)
 

@@ -6,27 +6,29 @@
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import signal
 import socket
 import sys
+import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
 from .._base.core.commands import RemoveFile, WriteFile
 from .._base.core.errors import SwarmError
-from .._base.kernel.netfilter import RulesWatch
+from .._base.kernel.netfilter import DeletionWatch, RulesWatch
 from .._base.kernel.nf_tables import is_supported
 from .._base.system.host import Host
 from .._base.system.port_limits import LIMITS_FILE
 from .backends.iptables_chain import SETS
 from .guard_service.apply_guard_cleartext import block_cleartext, remove_block
+from .guard_service.apply_guard_closing import CLOSING_WORDS, Closing
 from .guard_service.apply_guard_docker import DockerGuard
 from .guard_service.apply_guard_encryption import Encryption
 from .guard_service.apply_guard_forwarding import keep_forwarding_filter
+from .guard_service.apply_guard_lock import GuardLock
 from .guard_service.read_guard_tables import OF_HOST, OF_NETWORK
 from .guard_service.read_lost_rules import StoredRules, stored_limits
 from .guard_service.read_overlays import read_ends
@@ -40,9 +42,10 @@ or any line without `--wait` while iptables-legacy is locked."""
 RETRY_SECONDS = 2.0
 MAX_RETRY_SECONDS = 60.0
 FULL_CHECK_SECONDS = 180.0
-"""The fingerprint ignores the sets of other programs, and their rules that only deny packets."""
-SIGNALS = (signal.SIGTERM, signal.SIGHUP)
-"""With the second one, the administrator opens the ports whose limits another program has lost."""
+"""The fingerprint ignores the sets of other programs, and their rules that only deny packets, except in DOCKER-USER and its chains."""
+FLUSHED = signal.SIGUSR1
+"""With this signal, the thread that has seen a flush ends the wait of the main one."""
+SIGNALS = (signal.SIGTERM, FLUSHED)
 ERROR, WARNING, INFO = 3, 4, 6
 """The priorities of the journal (sd-daemon(3))."""
 HINT = f". Pause the guard with `systemctl stop {guard.NAME}`, or turn it off with `systemctl disable --now {guard.NAME}`."
@@ -85,19 +88,9 @@ class Schedule:
         self._next = now + (FULL_CHECK_SECONDS if clean else self._pause)
         self._pause = RETRY_SECONDS if clean else min(2 * self._pause, MAX_RETRY_SECONDS)
 
-
-def open_lock() -> int:
-    """Open the file of the lock. Raises OSError."""
-    return os.open(guard.LOCK, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
-
-
-def try_lock(lock: int, mode: int) -> bool:
-    """Take the lock if it is free."""
-    try:
-        fcntl.flock(lock, mode | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True
+    def retry_soon(self) -> None:
+        """Keep the pause after the next check short."""
+        self._pause = RETRY_SECONDS
 
 
 def repair(host: Host, encryption: Encryption, docker: DockerGuard) -> Iterator[str]:
@@ -126,7 +119,7 @@ def _copy_limits(host: Host, stored: StoredRules) -> None:
 
 
 def stop(host: Host, encryption: Encryption, docker: DockerGuard) -> Iterator[str]:
-    """Remove what only the guard keeps up to date. During a pause, networks stay encrypted, and ports without their limit closed."""
+    """Remove what only the guard keeps up to date. During a pause, networks stay encrypted, and closed ports closed."""
     stored = StoredRules(host)
     for step in stored.fallback([]):
         host.do(step.call)
@@ -174,10 +167,20 @@ def _wait(seconds: float) -> int:
     return received.si_signo if received else 0
 
 
+def _close_first(deletions: DeletionWatch, closing: Closing) -> None:
+    """Run in a thread of its own, because a check can take seconds."""
+    for has_lost_rules in deletions:
+        flushes = closing.flushes
+        _logged(INFO, closing.close(has_lost_rules))
+        if closing.flushes != flushes:
+            os.kill(os.getpid(), FLUSHED)
+
+
 def main() -> None:
     """Watch until systemd stops the service."""
     signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
-    host, watch, schedule, lock = Host(), RulesWatch(list(SETS.values()), OWN_WORDS), Schedule(), open_lock()
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    host, watch, schedule, lock = Host(), RulesWatch(list(SETS.values()), OWN_WORDS), Schedule(), GuardLock()
     can_mark = is_supported(OF_NETWORK)
     has_tables = can_mark and is_supported(OF_HOST)
     if not can_mark:
@@ -198,32 +201,44 @@ def main() -> None:
     # The run that installs the guard can reload firewalld next. So the guard must see the rules of Docker now.
     encryption.remember(StoredRules(host).saved)
     docker.observe()
+    closing = Closing(host, lock)
+    threading.Thread(target=_close_first, args=(DeletionWatch(CLOSING_WORDS), closing), daemon=True).start()
     _report_ready()
-    while (received := _wait(schedule.tick)) != signal.SIGTERM:
-        if received:
-            docker.forget_limits()
-            schedule.checked(False, time.monotonic(), has_doubts=True)
+
+    def check() -> None:
+        flushes = closing.flushes
+        marked = _logged(INFO, encryption.mark())
+        blocked = block()
+        complete = _logged(WARNING, repair(host, encryption, docker), HINT)
+        _logged(INFO, closing.end(flushes))
+        _logged(ERROR, encryption.check_tunnels())
+        _logged(ERROR, encryption.check_namespaces())
+        is_clean = marked and blocked and complete and not (encryption.needs_check or docker.needs_check)
+        if docker.awaits_user_chain:
+            schedule.retry_soon()
+        schedule.checked(is_clean, time.monotonic(), docker.has_doubts)
+
+    def fingerprint() -> object:
+        changes = [_modified(path) for path in (guard.LOCK, *encryption.watch.folders)]
+        rules = watch.fingerprint(docker.copied_chains)
+        return rules, changes, encryption.networks.answer, read_ends(), docker.fingerprint(), closing.flushes
+
+    received = 0
+    while (received := _wait(SETTLING_TICK_SECONDS if received else schedule.tick)) != signal.SIGTERM:
         encryption.networks.learn()
         # also for the fingerprint: a run cannot swap an ipset while it is read
-        if not try_lock(lock, fcntl.LOCK_EX):
+        if not lock.take(schedule):
             # The run waits for the table of a new namespace, which is no rule of the host.
             _logged(INFO, encryption.mark())
             continue
-        changes = [_modified(path) for path in (guard.LOCK, *encryption.watch.folders)]
-        fingerprint = (watch.fingerprint(), changes, encryption.networks.answer, read_ends(), docker.fingerprint())
-        if schedule.is_due(fingerprint, time.monotonic()):
-            marked = _logged(INFO, encryption.mark())
-            blocked = block()
-            complete = _logged(WARNING, repair(host, encryption, docker), HINT)
-            _logged(ERROR, encryption.check_tunnels())
-            _logged(ERROR, encryption.check_namespaces())
-            is_clean = marked and blocked and complete and not (encryption.needs_check or docker.needs_check)
-            schedule.checked(is_clean, time.monotonic(), docker.has_doubts)
-        elif schedule.is_settling:
+        if received != FLUSHED and schedule.is_due(fingerprint(), time.monotonic()):
+            check()
+        elif received == FLUSHED or schedule.is_settling:
             # These tables disturb no script, so they do not wait for one.
             block()
             docker.observe()
-        fcntl.flock(lock, fcntl.LOCK_UN)
+        lock.release(schedule)
+    _logged(INFO, closing.stop())
     _logged(WARNING, stop(host, encryption, docker))
 
 

@@ -24,6 +24,7 @@ from .._base.system.program_copy import lasting_python, old_copies, sources_of
 from . import apply_guard
 from .backends.apply_iptables_boot import NOTE
 from .docker_copy.read_copy import read_closed
+from .guard_service.apply_guard_lock import open_lock, try_lock
 from .rules import guard
 from .rules.guard import Guard, guard_steps
 
@@ -54,11 +55,11 @@ _LOCKS: list[int] = []
 def pause_guard() -> None:
     """Keep the guard from changing rules until this process ends. It checks all rules afterwards. Raises CommandFailed."""
     try:
-        lock = apply_guard.open_lock()
+        lock = open_lock()
     except OSError:
         # This user cannot read the rules either, which has a better message.
         return
-    if not look_until(lambda: apply_guard.try_lock(lock, fcntl.LOCK_SH), bool, LOCK_SECONDS):
+    if not look_until(lambda: try_lock(lock, fcntl.LOCK_SH), bool, LOCK_SECONDS):
         raise CommandFailed(f"Timed out after {LOCK_SECONDS:g} s waiting for a repair by {guard.NAME}. See `journalctl -u {guard.NAME}`.")
     os.utime(lock)
     _LOCKS.append(lock)

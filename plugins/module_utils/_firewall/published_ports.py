@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from .._base.core.bridge_subnets import GWBRIDGE
+from .._base.core.plan import Problem
 from .encryption.docker_encryption import MARKING, encryption_rules
 from .encryption.encryption_order import Correction
 from .rules.model import Desired
@@ -34,7 +35,7 @@ class DockerRules:
     `corrections` are for the rules of encrypted networks that another rule overrules. `forwards` is true if iptables has the jumps to
     the chains of Docker. `runs` is true if Docker runs on a node of a swarm. `warnings` are about rules for which a restart is not
     the fix, and which are not `missing`. `stale` rules hide those of Docker.
-    The guard cannot restore the missing ones that are `lacking`, and keeps other ports `closed`.
+    The guard cannot restore the missing ones that are `lacking`. `closed` says why it keeps ports closed.
     A restart of Docker brings no rule into the tables that a tool has `replaced` with its own.
     """
 
@@ -49,7 +50,7 @@ class DockerRules:
     warnings: tuple[str, ...] = ()
     stale: tuple[docker_rules.PortRule, ...] = ()
     lacking: tuple[str, ...] = ()
-    closed: tuple[str, ...] = ()
+    closed: tuple[Problem, ...] = ()
     replaced: tuple[str, ...] = ()
 
     @property

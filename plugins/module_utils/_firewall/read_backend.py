@@ -20,7 +20,7 @@ from .backends import apply_iptables_boot, apply_nftables_boot, firewalld_policy
 from .backends.nftables_table import KEY
 from .docker_copy.read_copy import read_closed
 from .rules import guard
-from .ruleset.nftables_parse import read_ruleset
+from .ruleset.nftables_parse import Table, read_ruleset
 
 OWN_FILES: Mapping[str, tuple[str, ...]] = {
     "firewalld": (firewalld_policy.POLICY_FILE, *firewalld_policy.SET_FILE.values()),
@@ -70,8 +70,7 @@ def read_active(host: Host) -> Active:
 
 def firewall_hints(host: Host) -> tuple[str, ...]:
     """Return the doctor's hints about ports that the guard keeps closed, and about nftables.service."""
-    closed = read_closed(host)
-    return (*[str(guard.closed_problem(closed))] * bool(closed), *_nftables_hints(host))
+    return (*map(str, read_closed(host)), *_nftables_hints(host))
 
 
 def _nftables_hints(host: Host) -> tuple[str, ...]:
@@ -125,7 +124,7 @@ def _read_with_includes(host: Host, path: str, parents: tuple[str, ...] = ()) ->
 def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:
     """Read the signs that the administrator uses nftables, whether our table exists, and the address families of Docker's tables.
 
-    A sign is the enabled nftables.service, or a chain for incoming packets that neither iptables nor another program created.
+    A sign is the enabled nftables.service, or rules for incoming packets that neither iptables nor another program created.
     """
     if not host.has("nft"):
         return (), False, ()
@@ -136,9 +135,22 @@ def _read_nftables(host: Host) -> tuple[tuple[str, ...], bool, tuple[str, ...]]:
         # firewalld with its backend iptables creates this table, too
         is_of_ebtables = key == ("bridge", "filter") and "INPUT" in table.chains
         administrators = key != KEY and not table.of_program and not is_of_ebtables
-        if administrators and any(chain.on_input() and not chain.of_iptables for chain in table.chains.values()):
+        if administrators and _has_input_rules(host, table):
             signs.append(f"table {' '.join(key)}")
     return tuple(signs), KEY in tables, tuple(family for family, name in tables if name == DOCKER_TABLE)
+
+
+def _has_input_rules(host: Host, table: Table) -> bool:
+    """An empty chain that accepts all does not count. `systemctl restart nftables` loads one from the file that Debian ships."""
+    chains = [chain for chain in table.chains.values() if chain.on_input() and not chain.of_iptables]
+    if not chains:
+        return False
+    if any(chain.base and chain.base[3] != "accept" for chain in chains):
+        return True
+    key = (table.family, table.name)
+    # without the elements of its sets, which can be large
+    listed = read_ruleset(host.output(Command(("nft", "-j", "-t", "list", "table", *key)))).get(key, table)
+    return any(chain.on_input() and not chain.of_iptables and chain.rules for chain in listed.chains.values())
 
 
 _NO_KERNEL_SUPPORT = re.compile(r"(Protocol|Operation) not supported|cache initialization failed: Invalid argument")
@@ -229,6 +241,21 @@ def previous_backends(chosen: str, active: Active) -> tuple[str, ...]:
     Without their removal, these rules would still allow their old peers.
     """
     return tuple(name for name in active.ours if name != SHARED.get(chosen, chosen))
+
+
+def why_chosen(backend: str, chosen: str, active: Active) -> str:
+    """Return why a host leaves its previous backend."""
+    if backend != "auto":
+        return f"the requested backend is {backend}"
+    if chosen == "firewalld":
+        return "firewalld is running"
+    if chosen == "ufw":
+        return "ufw is active"
+    if "nftables.service" in active.nftables:
+        return "nftables.service is enabled"
+    if active.nftables:
+        return f"{active.nftables[0]} has input rules"
+    return "firewalld is not running" if "firewalld" in active.ours else "an earlier run has begun this move"
 
 
 def _problem(reason: str, fix: str) -> Problem:

@@ -8,14 +8,13 @@ import subprocess
 import threading
 import time
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 
 from stories.machines import Machines, run
 
-from .steps import MESH, PORTS
+from .steps import LIMITED, MESH, OPEN, PORTS, STRANGER, UserRules
 
-OPEN, LIMITED = 8081, 8080
 OUTSIDE = "10.97.0.1"
 ADDRESSES = "curl -s --unix-socket /run/docker.sock http://docker/networks/{bridge,docker_gwbridge}"
 
@@ -83,11 +82,38 @@ def traffic_faults(machines: Machines, node: str, twin: str, running: Mapping[in
         # docker-proxy also answers without any rule, but hides the client
         if OUTSIDE not in (seen := machines.curl(f"http://{address}:{port}/cgi-bin/client") or ""):
             faults.append(f"port {port} sees the client {seen!r}")
-    task = "$(docker inspect --format {{.NetworkSettings.SandboxKey}} $(docker ps --quiet --filter name=web.))"
-    if not machines.shell(node, f"nsenter --net={task} ping -c 1 -W 2 {OUTSIDE} >/dev/null && echo yes", check=False):
+    if not _task_reaches(machines, node, OUTSIDE):
         faults.append("a task does not reach the outside")
     if machines.curl(f"http://{address}:{LIMITED}/ --connect-timeout 0.5"):
         faults.append("the limited port is open")
+    return faults
+
+
+def _task_reaches(machines: Machines, node: str, address: str) -> bool:
+    task = "$(docker inspect --format {{.NetworkSettings.SandboxKey}} $(docker ps --quiet --filter name=web.))"
+    return bool(machines.shell(node, f"nsenter --net={task} ping -c 1 -W 2 {address} >/dev/null && echo yes", check=False))
+
+
+@contextmanager
+def stranger(machines: Machines) -> Iterator[None]:
+    """Give the client a second address, outside of the subnet of the nodes."""
+    address = ["ip", "-netns", machines.netns, "address"]
+    run([*address, "replace", f"{STRANGER}/32", "dev", "br0"])
+    try:
+        yield
+    finally:
+        run([*address, "delete", f"{STRANGER}/32", "dev", "br0"])
+
+
+def user_faults(machines: Machines, node: str, ports: Collection[int], rules: UserRules) -> list[str]:
+    """Send the requests that the rules in DOCKER-USER decide about. `ports` are published besides OPEN."""
+    faults = []
+    for port, is_allowed in {OPEN: rules.open_port, **dict.fromkeys(ports, rules.other_ports)}.items():
+        answer = machines.curl(f"--interface {STRANGER} --connect-timeout 2 http://{machines.addresses[node]}:{port}/")
+        if bool(answer) != is_allowed:
+            faults.append(f"port {port} from {STRANGER}: {answer or 'no answer'}")
+    if _task_reaches(machines, node, STRANGER) != rules.outgoing:
+        faults.append(f"a task {'does not reach' if rules.outgoing else 'reaches'} {STRANGER}")
     return faults
 
 
@@ -104,7 +130,7 @@ def _rules(text: str) -> Counter[str]:
         table = line if line.startswith("*") else table
         if table == "*filter" and line.startswith(":FORWARD DROP"):
             rules[line.partition(" [")[0]] += 1
-        # The content of DOCKER-USER is its owner's. Before Engine 28.2, Docker ends it with a RETURN, which has no effect.
+        # Before Engine 28.2, Docker ends DOCKER-USER with a RETURN, which has no effect.
         elif (
             line.startswith("-A ")
             and line != "-A DOCKER-USER -j RETURN"

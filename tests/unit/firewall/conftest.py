@@ -378,6 +378,7 @@ class FakeHost(Host):
             raise Refused(1, self.unreadable)
         if words in (["-j", "list", "ruleset"], ["-j", "list", "chains"]):
             return self.ruleset
+        words = [word for word in words if word != "-t"]
         if words[:3] == ["-j", "list", "table"]:
             place = {"family": words[3], "name": words[4]}
             objects = json.loads(self.ruleset)["nftables"]

@@ -136,8 +136,8 @@ def test_without_systemd_firewall_cmd_returns_the_state(host) -> None:
     assert host.commands == ["firewall-cmd --state"]
 
 
-def chain(table: str, name: str, family: str = "inet", hook: str = "input") -> dict[str, object]:
-    found = {"family": family, "table": table, "name": name, "type": "filter", "hook": hook, "prio": 0, "policy": "accept"}
+def chain(table: str, name: str, family: str = "inet", hook: str = "input", policy: str = "drop") -> dict[str, object]:
+    found = {"family": family, "table": table, "name": name, "type": "filter", "hook": hook, "prio": 0, "policy": policy}
     return {"chain": found}
 
 
@@ -203,5 +203,5 @@ def test_the_enabled_service_of_nftables_is_a_sign(host) -> None:
 def test_the_table_of_ebtables_is_no_sign_of_nftables(host, monkeypatch, chain: str, signs: tuple[str, ...]) -> None:
     listed = {"family": "bridge", "table": "filter", "name": chain, "handle": 1, "type": "filter", "hook": "input", "prio": -200}
     monkeypatch.setattr(host, "has", lambda program: program == "nft")
-    monkeypatch.setattr(read_backend, "_chains", lambda _host: json.dumps({"nftables": [{"chain": {**listed, "policy": "accept"}}]}))
+    monkeypatch.setattr(read_backend, "_chains", lambda _host: json.dumps({"nftables": [{"chain": {**listed, "policy": "drop"}}]}))
     assert read_backend.read_active(host).nftables == signs

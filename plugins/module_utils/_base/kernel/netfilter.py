@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import ctypes
 import os
+import select
 import socket
 import struct
 import zlib
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 
 from .netlink import BUFFER, HEADER, NETFILTER, _attribute, _attributes, _dump_on, _open
@@ -48,15 +49,14 @@ class RulesWatch:
     def __init__(self, sets: Sequence[str], words: Sequence[bytes]) -> None:
         self._sets, self._words = sets, words
         self._netlink = _open(NETFILTER)
-        self._events = _open(NETFILTER)
-        self._events.setsockopt(SOL_NETLINK, ADD_MEMBERSHIP, NFTABLES_GROUP)
-        self._events.setblocking(False)
+        self._events = _subscribe()
         self._changes = 0
         self._legacy: dict[str, tuple[socket.socket, int]] = {}
 
-    def fingerprint(self) -> bytes:
+    def fingerprint(self, more_words: Sequence[bytes] = ()) -> bytes:
         """Return the number of changes of nftables, and the content of the ipsets and of iptables-legacy, which report no changes."""
-        if self._has_changed():
+        words = (*self._words, *more_words)
+        if _has_event(self._events, lambda kind, body: _counts(kind, body, words)):
             self._changes += 1
         found = str(self._changes).encode()
         for path, family, level in LEGACY_TABLES:
@@ -70,34 +70,6 @@ class RulesWatch:
         if os.path.exists("/sys/module/ip_set"):
             found += b"".join(map(self._list_set, self._sets))
         return found
-
-    def _has_changed(self) -> bool:
-        """Read the notifications of nftables since the last call."""
-        changed = False
-        for _read in range(MAX_READS):
-            try:
-                received = self._events.recv(BUFFER)
-            except BlockingIOError:
-                return changed
-            except OSError:
-                # the queue was full, so notifications are lost
-                changed = True
-                continue
-            position = 0
-            while position < len(received) and not changed:
-                length, kind, *_rest = HEADER.unpack_from(received, position)
-                changed = self._counts(kind, received[position + HEADER.size : position + length])
-                position += length + 3 & ~3
-        return True
-
-    def _counts(self, kind: int, body: bytes) -> bool:
-        if kind == NEW_GENERATION:
-            return False
-        if any(word in body for word in self._words):
-            return True
-        if kind in (NEW_RULE, DELETE_RULE):
-            return not _denies(body)
-        return kind not in (NEW_ELEMENT, DELETE_ELEMENT)
 
     def _list_set(self, name: str) -> bytes:
         """Return an ipset with its members. Empty if it does not exist."""
@@ -118,6 +90,58 @@ class RulesWatch:
             os.close(names)
             return b""
         return b"".join(_legacy_table(asking, level, table) for table in tables)
+
+
+class DeletionWatch:
+    """Waits for each change of nftables, and yields whether it has deleted a rule with one of the `words`."""
+
+    def __init__(self, words: Sequence[bytes]) -> None:
+        self._words = words
+        self._events = _subscribe()
+
+    def __iter__(self) -> Iterator[bool]:
+        while select.select([self._events], [], []):
+            yield _has_event(self._events, self._is_deletion)
+
+    def _is_deletion(self, kind: int, body: bytes) -> bool:
+        return kind == DELETE_RULE and any(word in body for word in self._words)
+
+
+def _subscribe() -> socket.socket:
+    events = _open(NETFILTER)
+    events.setsockopt(SOL_NETLINK, ADD_MEMBERSHIP, NFTABLES_GROUP)
+    events.setblocking(False)
+    return events
+
+
+def _has_event(events: socket.socket, counts: Callable[[int, bytes], bool]) -> bool:
+    """Read the notifications of nftables since the last call, and return whether one of them counts."""
+    changed = False
+    for _read in range(MAX_READS):
+        try:
+            received = events.recv(BUFFER)
+        except BlockingIOError:
+            return changed
+        except OSError:
+            # the queue was full, so notifications are lost
+            changed = True
+            continue
+        position = 0
+        while position < len(received) and not changed:
+            length, kind, *_rest = HEADER.unpack_from(received, position)
+            changed = counts(kind, received[position + HEADER.size : position + length])
+            position += length + 3 & ~3
+    return True
+
+
+def _counts(kind: int, body: bytes, words: Sequence[bytes]) -> bool:
+    if kind == NEW_GENERATION:
+        return False
+    if any(word in body for word in words):
+        return True
+    if kind in (NEW_RULE, DELETE_RULE):
+        return not _denies(body)
+    return kind not in (NEW_ELEMENT, DELETE_ELEMENT)
 
 
 def _legacy_table(asking: socket.socket, level: int, name: bytes) -> bytes:

@@ -15,8 +15,11 @@ The numbers are those of linux/netfilter/nf_tables.h. A rule is the sum of its e
 from __future__ import annotations
 
 import os
+import socket
 import struct
 from collections.abc import Sequence
+from contextlib import suppress
+from ipaddress import IPv4Network, IPv6Network
 from typing import NamedTuple
 
 from .netlink import ACKNOWLEDGE, BUFFER, HEADER, NESTED, NETFILTER, REQUEST, _attribute, _attributes, _dump, _open, _text
@@ -26,13 +29,18 @@ BATCH_BEGIN, BATCH_END, NFTABLES = 0x10, 0x11, 10
 CREATE, APPEND = 0x400, 0x800
 INET, BRIDGE = 1, 7
 IP_FAMILIES = {"ip": 2, "ip6": 10}
-OUTPUT, POSTROUTING = 3, 4
-META_PRIORITY, META_MARK, META_OIFNAME, META_L4PROTO = 2, 3, 7, 16
+PREROUTING, OUTPUT, POSTROUTING = 0, 3, 4
+META_PRIORITY, META_MARK, META_IIF, META_OIFNAME, META_NFPROTO, META_L4PROTO = 2, 3, 4, 7, 15, 16
 RT_XFRM = 4
+CT_DIRECTION, REPLY = 1, 1
+FIB_ADDRESS_TYPE, FIB_DESTINATION, LOCAL = 3, 2, 2
+NETWORK_HEADER, TRANSPORT_HEADER = 1, 2
 VERDICT, REGISTER = 0, 1
-EQUAL = 0
-UDP = 17
-NF_DROP = 0
+EQUAL, NOT_EQUAL, AT_MOST, AT_LEAST = 0, 1, 3, 5
+PROTOCOLS = {"tcp": 6, "udp": 17, "sctp": 132}
+LOOPBACK = 1
+NF_DROP, NF_ACCEPT = 0, 1
+SO_SNDBUFFORCE = 32
 
 
 class Chain(NamedTuple):
@@ -65,7 +73,35 @@ def has_meta(key: int, value: int) -> bytes:
 
 def is_udp() -> bytes:
     """Return `meta l4proto udp`."""
-    return _equals("meta", META_L4PROTO, bytes([UDP]))
+    return _equals("meta", META_L4PROTO, bytes([PROTOCOLS["udp"]]))
+
+
+def arrives_on_loopback() -> bytes:
+    """Return `iif lo`."""
+    return has_meta(META_IIF, LOOPBACK)
+
+
+def is_for_another_host() -> bytes:
+    """Return `fib daddr type != local`."""
+    load = _expression("fib", _integer(1, REGISTER), _integer(2, FIB_ADDRESS_TYPE), _integer(3, FIB_DESTINATION))
+    return load + _compare(NOT_EQUAL, struct.pack("=I", LOCAL))
+
+
+def is_reply() -> bytes:
+    """Return `ct direction reply`."""
+    return _equals("ct", CT_DIRECTION, bytes([REPLY]))
+
+
+def has_port(protocol: str, ports: range) -> bytes:
+    """Return `PROTOCOL dport FIRST-LAST`."""
+    first, last = struct.pack("!H", ports[0]), struct.pack("!H", ports[-1])
+    return _equals("meta", META_L4PROTO, bytes([PROTOCOLS[protocol]])) + _within(TRANSPORT_HEADER, 2, first, last)
+
+
+def has_source(subnet: IPv4Network | IPv6Network) -> bytes:
+    """Return `ip saddr FIRST-LAST`, or the same for IPv6."""
+    family, offset = (IP_FAMILIES["ip"], 12) if subnet.version == 4 else (IP_FAMILIES["ip6"], 8)
+    return _equals("meta", META_NFPROTO, bytes([family])) + _within(NETWORK_HEADER, offset, subnet[0].packed, subnet[-1].packed)
 
 
 def lacks_ipsec() -> bytes:
@@ -82,8 +118,12 @@ def set_meta(key: int, value: int) -> bytes:
 
 def drop() -> bytes:
     """Return `counter drop`."""
-    verdict = _nested(2, _nested(2, _integer(1, NF_DROP)))
-    return _expression("counter") + _expression("immediate", _integer(1, VERDICT), verdict)
+    return _expression("counter") + _verdict(NF_DROP)
+
+
+def accept() -> bytes:
+    """Return `accept`. The packet still passes the other chains."""
+    return _verdict(NF_ACCEPT)
 
 
 def read_rules(table: Table) -> list[str]:
@@ -144,24 +184,39 @@ def _replacement(table: Table) -> list[tuple[int, bytes]]:
 def _transaction(family: int, changes: Sequence[tuple[int, bytes]], commit: bool) -> None:
     """Send all changes at once. The kernel discards a batch that has no end."""
     subsystem = struct.pack("!xxH", NFTABLES)
-    flags = REQUEST | ACKNOWLEDGE | CREATE | APPEND
-    batch = _message(BATCH_BEGIN, REQUEST, subsystem)
-    for kind, attributes in changes:
-        batch += _message(kind, flags, bytes([family, 0, 0, 0]) + attributes)
+    messages = [_message(BATCH_BEGIN, REQUEST, subsystem)]
+    for number, (kind, attributes) in enumerate(changes, 1):
+        # The kernel reports each error anyway. An answer to each of many rules would overflow the socket.
+        flags = REQUEST | CREATE | APPEND | (ACKNOWLEDGE if number == len(changes) else 0)
+        messages.append(_message(kind, flags, bytes([family, 0, 0, 0]) + attributes))
     if commit:
-        batch += _message(BATCH_END, REQUEST, subsystem)
+        messages.append(_message(BATCH_END, REQUEST, subsystem))
+    batch = b"".join(messages)
     with _open(NETFILTER) as netlink:
+        # root in a container cannot raise this limit, which only a very large table exceeds
+        with suppress(PermissionError):
+            netlink.setsockopt(socket.SOL_SOCKET, SO_SNDBUFFORCE, len(batch) + BUFFER)
         netlink.send(batch)
-        for _change in changes:
-            code = -struct.unpack_from("=i", netlink.recv(BUFFER), HEADER.size)[0]
-            if code:
-                raise OSError(code, os.strerror(code))
+        code = -struct.unpack_from("=i", netlink.recv(BUFFER), HEADER.size)[0]
+    if code:
+        raise OSError(code, os.strerror(code))
 
 
 def _equals(source: str, key: int, value: bytes) -> bytes:
-    load = _expression(source, _integer(1, REGISTER), _integer(2, key))
-    data = _nested(3, _attribute(1, value))
-    return load + _expression("cmp", _integer(1, REGISTER), _integer(2, EQUAL), data)
+    return _expression(source, _integer(1, REGISTER), _integer(2, key)) + _compare(EQUAL, value)
+
+
+def _within(header: int, offset: int, first: bytes, last: bytes) -> bytes:
+    load = _expression("payload", _integer(1, REGISTER), _integer(2, header), _integer(3, offset), _integer(4, len(first)))
+    return load + _compare(AT_LEAST, first) + _compare(AT_MOST, last)
+
+
+def _compare(operator: int, value: bytes) -> bytes:
+    return _expression("cmp", _integer(1, REGISTER), _integer(2, operator), _nested(3, _attribute(1, value)))
+
+
+def _verdict(code: int) -> bytes:
+    return _expression("immediate", _integer(1, VERDICT), _nested(2, _nested(2, _integer(1, code))))
 
 
 def _message(kind: int, flags: int, body: bytes) -> bytes:

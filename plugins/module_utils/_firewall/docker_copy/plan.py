@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import accumulate
 from typing import NamedTuple
 
-from ..ruleset.docker_rules import FORWARD_CHAIN, INGRESS_CHAIN, OWN_CHAINS, PREFIX
+from ..ruleset.docker_rules import FORWARD_CHAIN, INGRESS_CHAIN, OWN_CHAINS, PORT_CHAINS, PREFIX
 from ..ruleset.model import NFT
 from .facts import Facts, Judge, Verdict
 from .listing import SHARED, USER, ChainChange, Listing
@@ -86,6 +86,15 @@ def has_rules(listing: Listing) -> bool:
         return any(" hook forward " in declaration for declaration in listing.declarations.values())
     called = {line.rpartition("-j ")[2] for line in listing.rules["filter FORWARD"]}
     return f"filter {PREFIX}" in listing.rules and not called.isdisjoint(set(OWN_CHAINS) - {INGRESS_CHAIN})
+
+
+def published_ports(copy: Copy) -> set[str]:
+    """Return the ports that Docker publishes with iptables, such as "8080/tcp"."""
+    ports = set()
+    for chain in (f"nat {name}" for name in PORT_CHAINS):
+        subjects = (subject_of(chain, line) for line in copy.rules.get(chain, ()))
+        ports.update(subject.name for subject in subjects if subject and subject.public)
+    return ports
 
 
 def noted(copy: Copy, process: str, listing: Listing, is_first: bool = False) -> Copy:

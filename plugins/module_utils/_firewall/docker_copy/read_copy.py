@@ -7,13 +7,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
 from ..._base.core.commands import Command
 from ..._base.core.docker_names import DOCKER_TABLE
 from ..._base.core.errors import SwarmError
+from ..._base.core.plan import Problem
 from ..._base.core.table import Document
 from ..._base.engine.plain import LOCAL_SECONDS
 from ..._base.kernel import nf_tables
@@ -25,41 +26,53 @@ from ..ruleset.docker_rules import PREFIX
 from ..ruleset.model import NFT
 from .facts import without_rules
 from .listing import Listing, of_iptables, of_nftables
-from .other_programs import LostLimit, Others, chains_of_others
+from .old_limits import OldLimits, forwarding_chains, old_limits, user_copy
+from .other_programs import Others, chains_of_others
 from .plan import Copy
 from .read_facts import FactsReader
-from .subjects import Subject, subject_of
+from .subjects import subject_of
+from .user_chain import UserCopy
 
 FAMILIES = {4: "ip", 6: "ip6"}
 _DAMAGED = (SwarmError, ValueError, KeyError, TypeError)
 
 
 class Memory(NamedTuple):
-    """The guard's file for one address family. It has no rules for the bridges and ports that are `lacking`, and keeps others `closed`.
+    """The guard's file for one address family. It has no rules for the bridges and ports that are `lacking`.
 
     With `has_limits`, the kernel had our limits of published ports.
     """
 
     copy: Copy = Copy()
     others: Others = Others()
+    user: UserCopy = UserCopy()
+    old_limits: OldLimits = OldLimits()
     lacking: Sequence[str] = ()
-    closed: Sequence[str] = ()
     has_limits: bool = False
 
     def text(self) -> str:
-        return json.dumps({**self._asdict(), "copy": self.copy._asdict(), "others": self.others._asdict()})
+        return json.dumps({**self._asdict(), **{name: getattr(self, name)._asdict() for name in _PARTS}})
+
+
+_PARTS = {"copy": Copy, "others": Others, "user": UserCopy, "old_limits": OldLimits}
 
 
 def read_memory(host: Host, family: int) -> Memory:
     """Return what the guard knows. A file that does not open counts as empty."""
     with suppress(*_DAMAGED):
         stored = json.loads(host.read(guard.DOCKER_COPY[family]) or "")
-        others = Others(**stored["others"])
-        limits = [LostLimit(chains, [Subject(*port) for port in ports]) for chains, ports in others.limits]
-        return Memory(**{**stored, "copy": Copy(**stored["copy"]), "others": others._replace(limits=limits)})
+        if "user" not in stored:
+            return _of_version_3_0(stored)
+        return Memory(**{**stored, **{name: part(**stored[name]) for name, part in _PARTS.items()}})
     with suppress(*_DAMAGED):
         return _of_version_1_11(json.loads(host.read(guard.SEEN_BRIDGES[family]) or "")["rules"])
     return Memory()
+
+
+def _of_version_3_0(stored: Document) -> Memory:
+    old = stored["others"]
+    others = Others(forwarding_chains(old), old["drops"], old["lost_policy"], old["accepted"])
+    return Memory(Copy(**stored["copy"]), others, user_copy(old), old_limits(old), stored["lacking"], stored["has_limits"])
 
 
 def _of_version_1_11(rules: Document) -> Memory:
@@ -110,6 +123,19 @@ def can_restore(host: Host) -> bool:
     return host.exists(guard.RUNNING) and read_memory(host, 4).copy.process == docker_pid(host) != ""
 
 
-def read_closed(host: Host) -> list[str]:
-    """Return the ports that the guard keeps closed, because another program has lost its limit."""
-    return sorted({port for family in FAMILIES for port in read_memory(host, family).closed})
+def closed_problems(user: UserCopy, limits: OldLimits, family: int) -> Iterator[Problem]:
+    """Yield why the guard keeps published ports closed."""
+    if user.closes_ports:
+        yield guard.unloadable_problem(user.refused, user.error, family)
+    if limits.lost:
+        chain, rule = limits.lost[0]
+        yield guard.lost_limit_problem(limits.ports, f"-A {chain} {rule}")
+
+
+def read_closed(host: Host) -> list[Problem]:
+    """Return why the guard keeps published ports closed, for all address families."""
+    problems: list[Problem] = []
+    for family in FAMILIES:
+        memory = read_memory(host, family)
+        problems += closed_problems(memory.user, memory.old_limits, family)
+    return problems

@@ -21,7 +21,7 @@ from ..backends.apply_iptables import NAME, read_families, read_rules
 from ..backends.apply_iptables_boot import restore_command
 from ..backends.iptables_chain import MARK
 from ..docker_copy.facts import Facts, without_rules
-from ..docker_copy.listing import ChainChange, Listing, iptables_input, nftables_input
+from ..docker_copy.listing import USER, ChainChange, Listing, iptables_input, nftables_input
 from ..docker_copy.plan import Copy, Difference, History, Line, changes_for, compare, has_rules, noted
 from ..docker_copy.read_copy import FAMILIES, read_listing, read_memory, replaced_tables
 from ..docker_copy.read_facts import FactsReader
@@ -31,6 +31,7 @@ from ..ruleset.docker_rules import INGRESS_CHAIN
 from ..ruleset.matches import inside
 from ..ruleset.model import NFT
 from .apply_guard_others import StandIns
+from .apply_guard_user_chain import UserChain
 from .read_lost_rules import StoredRules, stored_limits
 
 AFTER_FLUSH_SECONDS = 20.0
@@ -58,6 +59,16 @@ class DockerGuard:
         """Whether something can change without a change of the rules."""
         return any(family.is_pending for family in self._families)
 
+    @property
+    def awaits_user_chain(self) -> bool:
+        """Whether DOCKER-USER could not be loaded. The kernel does not report the creation of a set that it needs."""
+        return any(family.user.copy.is_lost for family in self._families)
+
+    @property
+    def copied_chains(self) -> list[bytes]:
+        """The chains in which each change counts, also a ban."""
+        return [name.encode() + b"\0" for family in self._families for name in family.user.copy.chains]
+
     def _process(self) -> str:
         """Return the dockerd that has completed its start. Before that, the kernel can have the rules of the previous one."""
         process = docker_pid(self._host)
@@ -77,8 +88,7 @@ class DockerGuard:
             # Also the same rules as before can be stale now: a tool can have loaded those that Docker has just deleted.
             family.compared = None
             with suppress(SwarmError, OSError):
-                family.note(self._process(), read_rules(self._host, family.number))
-                family.store()
+                family.observe(self._process(), read_rules(self._host, family.number))
 
     def keep(self, stored: StoredRules) -> Iterator[str]:
         """Restore what is lost, and remove what is stale. `stored` gets the errors."""
@@ -105,14 +115,10 @@ class DockerGuard:
             family.store()
             stored.errors += family.faults(process, facts if family in changed else None)
 
-    def forget_limits(self) -> None:
-        """Let the next check open the ports whose limits other programs have lost."""
-        for family in self._families:
-            family.stand_ins.others = family.stand_ins.others._replace(limits=())
-
     def release(self, stored: StoredRules) -> None:
         """Remove the guard's own rules, and the copy. Raises SwarmError and OSError."""
         for family in self._families:
+            family.user.release(stored.saved[family.number])
             family.stand_ins.release(stored.saved[family.number])
             for files in (guard.DOCKER_COPY, guard.SEEN_BRIDGES):
                 self._host.remove(RemoveFile(files[family.number]))
@@ -125,7 +131,8 @@ class _Family:
         self._host, self.number, self._clock = host, number, clock
         self._memory = self._stored = read_memory(host, number)
         self.copy = self._memory.copy
-        self.stand_ins = StandIns(host, number, self._memory.others, self._memory.closed)
+        self.stand_ins = StandIns(host, number, self._memory.others)
+        self.user = UserChain(host, number, self._memory.user, self._memory.old_limits)
         self._listing: Listing | None = None
         self.compared: Listing | None = None
         self._difference: Difference | None = None
@@ -148,7 +155,7 @@ class _Family:
     def is_pending(self) -> bool:
         found = self._difference
         is_open = found and (found.awaited or found.lost or found.stale or found.new_chains)
-        return bool(is_open or self._is_after_flush or self._suspected)
+        return bool(is_open or self._is_after_flush or self._suspected or self.user.copy.is_lost)
 
     @property
     def has_news(self) -> bool:
@@ -168,6 +175,13 @@ class _Family:
         elif process:
             self.copy = Copy()
         self._is_first = False
+
+    def observe(self, process: str, saved: str) -> None:
+        """Note and store all rules. Raises SwarmError and OSError."""
+        self.note(process, saved)
+        if self._listing:
+            self.user.observe(saved, self._listing.unread, self.copy)
+        self.store()
 
     def mesh_ports(self) -> Iterator[str]:
         """Yield the ports in the chain of the routing mesh."""
@@ -204,9 +218,16 @@ class _Family:
         if self._listing is None:
             return
         is_reached = has_rules(self._listing)
-        has_loss |= (self._had_rules and not is_reached) or process != self._checked_process
+        is_new_docker = process != self._checked_process
+        # a new dockerd has written its rules again, and so hides a flush
+        yield from self.user.keep(saved, unread, self.copy, has_loss or (is_new_docker and bool(process)))
+        yield from self.stand_ins.close_bridges(saved, unread, self.copy, self.user.copy.closes_ports)
+        if self.user.restored:
+            changes = [change for change in changes if change.chain != USER]
+        repaired = {change.chain.split()[1]: change.wanted for change in changes if change.chain.startswith("filter ")}
+        has_loss |= (self._had_rules and not is_reached) or is_new_docker
         self._had_rules, self._checked_process = is_reached, process
-        yield from self.stand_ins.close_ports(saved, unread, self.copy, changes, has_loss)
+        self.stand_ins.note(saved, unread, self.copy, {**repaired, **self.user.restored}, has_loss)
         if changes and facts:
             yield from self._apply(changes, facts)
         yield from self.stand_ins.keep_policy(saved, unread, self.copy, is_complete=is_reached or bool(changes))
@@ -285,7 +306,9 @@ class _Family:
 
     def store(self) -> None:
         """Write the file, if anything has changed."""
-        self._memory = self._memory._replace(copy=self.copy, others=self.stand_ins.others, closed=self.stand_ins.closed)
+        self._memory = self._memory._replace(
+            copy=self.copy, others=self.stand_ins.others, user=self.user.copy, old_limits=self.user.old_limits
+        )
         # a full /run must not prevent a repair
         with suppress(SwarmError):
             if self._memory != self._stored:

@@ -25,8 +25,8 @@ from ..backends.apply_firewalld import Firewalld
 from ..backends.apply_iptables import NAME, read_families, read_peers, read_rules
 from ..backends.iptables_chain import MARK, PARTS, PUBLISHED
 from ..backends.nftables_others import Jump, TableKey
-from ..rules.model import PEERS, Desired, Entry, Layer, parse_published, range_text
-from ..rules.plan import Observed, current_published
+from ..rules.model import Desired, Entry, Layer, Published, parse_firewall, parse_published
+from ..rules.plan import Observed, current_published, last_options
 from ..ruleset.iptables import from_iptables
 from ..ruleset.model import Ruleset
 from ..ruleset.nftables_parse import Table, read_ruleset
@@ -55,6 +55,20 @@ def stored_limits(backends: Mapping[str, Mapping[int, Layer]]) -> list[dict[str,
     """Return the limits that load at boot, as the option `published`."""
     layers = next(iter(backends.values()), {})
     return current_published(Observed("", permanent=layers))
+
+
+def stored_closings(stored: Mapping[int, Layer]) -> tuple[list[Published], list[Published]]:
+    """Return the ports of the swarm as limits, and the limits of published ports. Their sources list the peers, so they need no set."""
+    found = Observed("", permanent=stored)
+    options = last_options(found)
+    restricted = parse_firewall({**options, "state": "present"}).restricted if options else ()
+    peers = {family: tuple(layer.peers or ()) for family, layer in stored.items()}
+    swarm = [Published(protocol, port, peers) for protocol, port in sorted(restricted, key=lambda pair: pair[::-1])]
+    published = []
+    for limit in parse_published(current_published(found)):
+        sources = {family: limit.sources[family] + (peers[family] if limit.peers else ()) for family in peers}
+        published.append(replace(limit, peers=False, sources=sources))
+    return swarm, published
 
 
 class StoredRules:
@@ -225,18 +239,9 @@ def _has_direct_rules(ruleset: Ruleset) -> bool:
 
 
 def _fallback_entries(stored: Mapping[int, Layer], family: int) -> tuple[Entry, ...] | None:
-    """Return the rules of the fallback chain.
-
-    The ports of the swarm are limited like published ports. The rules list the peers, because the sets belong to firewalld.
-    """
-    layer = stored[family]
-    blocked = [entry.port for entry in layer.entries or () if entry.port]
-    swarm_ports = [{"port": range_text(ports), "protocol": protocol, "sources": [PEERS]} for ports, protocol in blocked]
-    limits = []
-    for limit in (*parse_published(swarm_ports), *parse_published(current_published(Observed("firewalld", permanent=stored)))):
-        peers = (layer.peers or ()) if limit.peers else ()
-        limits.append(replace(limit, peers=False, sources={family: (*limit.sources[family], *peers)}))
-    entries = iptables_chain.render_published(Desired(present=True, published=tuple(limits)), family)
+    """Return the rules of the fallback chain. They list the peers, because the sets belong to firewalld."""
+    swarm, published = stored_closings(stored)
+    entries = iptables_chain.render_published(Desired(present=True, published=(*swarm, *published)), family)
     return tuple(replace(entry, text=entry.text.replace(PUBLISHED.name, FALLBACK.name, 1)) for entry in entries) or None
 
 

@@ -90,10 +90,22 @@ def hidden_message(network: str) -> str:
     return unprotected_message([network], f"{fix}. Otherwise, drain this node, and set it active again")
 
 
-def closed_problem(ports: Sequence[str]) -> Problem:
-    """Return why the guard keeps published ports closed."""
-    reason = "a flush removed the limit that another program had in DOCKER-USER or FORWARD, so the guard keeps the port closed"
-    fix = f"load that rule again. To open it for all clients, run `systemctl kill --signal HUP {NAME}` on this host"
+def unloadable_problem(rule: str, error: str, family: int) -> Problem:
+    """Return why the guard keeps all published ports closed."""
+    reason = (
+        f"a flush removed its rules, and the guard cannot load `{rule}` again ({error.rstrip('.')}). "
+        "The published ports of this node stay closed"
+    )
+    fix = "create what this rule needs, or load your rules into DOCKER-USER again"
+    return Problem(f"chain DOCKER-USER (IPv{family})", reason, fix)
+
+
+def lost_limit_problem(ports: Sequence[str], rule: str) -> Problem:
+    """Return why the guard keeps the ports closed that the guard of version 3.0 has closed."""
+    reason = f"a flush removed the rule `{rule}`, so the guard keeps the port closed"
+    fix = (
+        f"load that rule again. To open the port without it, run `systemctl disable --now {NAME}` on this host, and then the playbook site"
+    )
     return Problem(f"port {', '.join(ports)}", reason, fix)
 
 

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
+from ..._base.core.commands import Commands
 from ..._base.core.context import Context
 from ..._base.core.plan import Plan, Problem, Step
 from ..._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
@@ -204,6 +205,16 @@ def replace_previous(removals: Sequence[Plan[Observed]], planned: Plan[Observed]
         last += 1
     steps = (*planned.steps[:last], *removal_steps, *planned.steps[last:])
     return replace(planned, after=replace(planned.after, previous={}), steps=steps)
+
+
+def with_move(planned: Plan[Observed], previous: Sequence[str], reason: str) -> Plan[Observed]:
+    """Return the plan with a step that says why the rules leave the `previous` backends. It comes after the packages."""
+    if planned.problems or not previous:
+        return planned
+    description = f"move the rules from {join_words(previous)} to {planned.before.backend}, because {reason}"
+    packages = [step for step in planned.steps if isinstance(step.call, Requires)]
+    rules = [step for step in planned.steps if step not in packages]
+    return replace(planned, steps=(*packages, Step("update", "backend", description, Commands(())), *rules))
 
 
 def _missing_family(desired: Desired, found: Observed) -> tuple[Problem, ...]:

@@ -398,68 +398,7 @@ def test_the_rules_of_docker_return_to_their_place_between_those_that_the_tool_h
     assert rules_of_docker() == before
 
 
-LIMITS = {
-    "a source": f"iptables -A DOCKER-USER ! -s {CLIENT} -i eth0 -p tcp -m conntrack --ctorigdstport 9100 --ctdir ORIGINAL -j DROP",
-    "a chain": f"""iptables -N office; iptables -A DOCKER-USER -d {AGENT} -p tcp --dport 8080 -j office
-        iptables -A office -s {CLIENT} -j RETURN; iptables -A office -j REJECT""",
-    "a set": f"ipset -exist create office hash:ip; iptables -A DOCKER-USER -d {AGENT} -m set ! --match-set office src -j DROP",
-    "a denied subnet": "iptables -A DOCKER-USER -s 203.0.113.0/24 -p tcp -m conntrack --ctorigdstport 9100 -j DROP",
-    "a chain of Docker": f"iptables -I DOCKER-INGRESS ! -s {CLIENT} -d {AGENT} -i eth0 -j DROP",
-}
-LIBVIRT = """for name in FWI FWO; do iptables -N LIBVIRT_$name; iptables -I FORWARD -j LIBVIRT_$name; done
-iptables -A LIBVIRT_FWI -d 192.168.122.0/24 -o virbr0 -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
-iptables -A LIBVIRT_FWI -o virbr0 -j REJECT
-iptables -A LIBVIRT_FWO -s 192.168.122.0/24 -i virbr0 -j ACCEPT; iptables -A LIBVIRT_FWO -i virbr0 -j REJECT"""
-OF_INTERFACES = {
-    "libvirt": (LIBVIRT, ""),
-    "libvirt with a named bridge": (LIBVIRT.replace("virbr0", "guests"), ""),
-    "libvirt 4": ("iptables -I FORWARD -i virbr0 -j REJECT", ""),
-    "LXD": ("iptables -I FORWARD -i lxdbr0 -m comment --comment 'generated for LXD network lxdbr0' -j REJECT", ""),
-    "Podman": ("iptables -I FORWARD -i podman1 ! -d 10.89.0.0/24 -j DROP", ""),
-    "a VPN": ("iptables -N vpn; iptables -I FORWARD -j vpn; iptables -A vpn -i wg0 ! -s 10.8.0.0/24 -j DROP", ""),
-    "libvirt and a limit": (f"{LIBVIRT}; iptables -A DOCKER-USER -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
-    "a limit in FORWARD": (f"iptables -I FORWARD -i eth0 ! -s {CLIENT} -j DROP", "eth0"),
-    "a limit for a VPN": ("iptables -N vpn; iptables -A DOCKER-USER -j vpn; iptables -A vpn -i wg0 -j DROP", "wg0"),
-    "a port for a VPN": ("iptables -I FORWARD -i wg0 -p tcp --dport 8080 -j DROP", "wg0"),
-    "the containers for a VPN": (f"iptables -I FORWARD -i wg0 -o {BRIDGE} -j DROP", "wg0"),
-}
-"""Rules that deny what comes from an interface, and the interface for which they limit the published ports."""
-
-
-@pytest.mark.parametrize("name", OF_INTERFACES)
-def test_what_a_program_denies_on_its_own_interface_is_no_limit(guarded: Guarded, name: str) -> None:
-    rules, interface = OF_INTERFACES[name]
-    shell(rules)
-    flush(guarded)
-    closed = {line.split()[3] for line in listed("iptables-save").splitlines() if line.startswith("-A MESHWORK-CLOSED")}
-    assert (closed, read_copy.read_closed(guarded)) == (({interface}, ["8080/tcp", "9100/tcp"]) if interface else (set(), []))
-
-
-@pytest.mark.parametrize("name", LIMITS)
-def test_a_port_stays_closed_until_the_limit_of_another_program_is_back(guarded: Guarded, name: str) -> None:
-    shell(LIMITS[name])
-    assert guarded.blocks(IN_HOST_MODE)
-    journal = flush(guarded)
-    assert "port 9100/tcp: a flush removed the limit" in journal[0] and "restored the rules" in journal[1]
-    guarded.start()
-    assert guarded.check() == []
-    assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(IN_MESH) and read_copy.read_closed(guarded) == ["9100/tcp"]
-    assert "-A DOCKER-USER" not in listed("iptables-save")
-    shell(LIMITS[name])
-    guarded.check()
-    assert "MESHWORK-CLOSED" not in listed() and read_copy.read_closed(guarded) == []
-
-
-def test_such_a_port_stays_closed_while_docker_restarts(guarded: Guarded) -> None:
-    shell(LIMITS["a source"])
-    flush(guarded)
-    guarded.files[PID_FILE] = "8"
-    guarded.unpublish(9100, AGENT)
-    guarded.check()
-    guarded.start()
-    assert guarded.check() == [] and read_copy.read_closed(guarded) == []
-    guarded.publish(9100, AGENT)
-    assert guarded.blocks(IN_HOST_MODE)
+LIMIT = f"iptables -A DOCKER-USER ! -s {CLIENT} -i eth0 -p tcp -m conntrack --ctorigdstport 9100 --ctdir ORIGINAL -j DROP"
 
 
 def test_the_end_of_a_start_of_docker_is_a_change(guarded: Guarded) -> None:
@@ -477,38 +416,6 @@ def test_a_slow_list_of_the_networks_costs_no_rule(guarded: Guarded, monkeypatch
         flush(guarded, "iptables -F")
     guarded.check()
     assert rules_of_docker() == before
-
-
-def test_a_pause_keeps_such_a_port_closed_and_only_the_administrator_opens_it(guarded: Guarded) -> None:
-    shell(LIMITS["a source"])
-    flush(guarded)
-    guarded.stop()
-    assert guarded.blocks(IN_HOST_MODE)
-    guarded.start()
-    assert guarded.check() == [] and guarded.blocks(IN_HOST_MODE)
-    guarded.docker.forget_limits()
-    assert guarded.check() == ["removed chain MESHWORK-CLOSED (IPv4)"] and guarded.reaches(IN_HOST_MODE)
-
-
-@pytest.mark.parametrize(
-    ("rules", "command"),
-    [
-        ("iptables -A DOCKER-USER -s 192.0.2.7 -j DROP", FLUSH),
-        ("ipset create bans hash:ip; iptables -A DOCKER-USER -m set --match-set bans src -j DROP", FLUSH),
-        (LIMITS["a source"], "iptables -F DOCKER-USER"),
-    ],
-    ids=["a ban", "a set of bans", "its owner removes the limit"],
-)
-def test_what_closes_no_port(guarded: Guarded, rules: str, command: str) -> None:
-    shell(rules)
-    flush(guarded, command)
-    assert guarded.reaches(IN_HOST_MODE)
-
-
-def test_a_tool_that_loads_its_limit_again_closes_no_port(guarded: Guarded) -> None:
-    shell(LIMITS["a source"])
-    flush(guarded, f"{FLUSH}; iptables -N DOCKER-USER; {LIMITS['a source']}")
-    assert guarded.blocks(IN_HOST_MODE) and guarded.reaches((CLIENT, ADDRESS, 9100))
 
 
 def test_a_port_that_the_guard_has_not_seen_is_named(guarded: Guarded) -> None:
@@ -571,16 +478,15 @@ def test_a_copy_counts_only_for_its_dockerd(guarded: Guarded, files: dict[str, s
 
 @pytest.mark.parametrize("is_paused", [True, False], ids=["paused", "removed"])
 def test_the_copy_outlasts_only_a_pause(guarded: Guarded, is_paused: bool) -> None:
-    shell(LIMITS["a source"])
+    shell(LIMIT)
     flush(guarded)
     if not is_paused:
         del guarded.files[guard.WANTED_LINK]
     guarded.stop()
-    assert ("MESHWORK-CLOSED" in listed()) == is_paused
     shell(FLUSH)
     guarded.start()
     guarded.check()
-    assert ("DOCKER" in listed()) == is_paused
+    assert ("DOCKER" in listed(), "ctorigdstport 9100" in listed("iptables-save")) == (is_paused, is_paused)
 
 
 @pytest.mark.parametrize("name", ["lan", "br-0123456789ab"])
@@ -629,10 +535,55 @@ def test_a_flow_of_udp_that_began_without_the_rules_gets_its_nat(guarded: Guarde
         assert server.recvfrom(9)[1][0] == ADDRESS
 
 
+BAN = f"""iptables -N f2b-web; iptables -A f2b-web -j RETURN; iptables -I DOCKER-USER -p tcp -j f2b-web
+iptables -I f2b-web -s {STRANGER} -j REJECT"""
+REPLIES = "iptables -A DOCKER-USER -m conntrack --ctstate RELATED,ESTABLISHED -j RETURN"
+OF_PORT = f"-i eth0 -p tcp -m conntrack --ctorigdst {ADDRESS} --ctorigdstport"
+USER_RULES = {
+    "no rule": ("", ()),
+    "a denied subnet": ("iptables -I DOCKER-USER -s 203.0.113.0/24 -j DROP", (IN_HOST_MODE,)),
+    "a ban of fail2ban": (BAN, (IN_HOST_MODE,)),
+    "one address and port": (f"iptables -I DOCKER-USER -s {STRANGER} -p tcp -m conntrack --ctorigdstport 9100 -j DROP", (IN_HOST_MODE,)),
+    "an allow-list": (f"iptables -I DOCKER-USER {OF_PORT} 9100 ! -s {CLIENT} -j DROP", (IN_HOST_MODE,)),
+    "one public port": (
+        f"""{REPLIES}; iptables -A DOCKER-USER -i {BRIDGE} -j RETURN
+        iptables -A DOCKER-USER {OF_PORT} 9100 -j RETURN; iptables -A DOCKER-USER -j DROP""",
+        (IN_MESH,),
+    ),
+    "a rate": (
+        f"""{REPLIES}; iptables -A DOCKER-USER {OF_PORT} 9100 -m hashlimit --hashlimit-upto 900/s --hashlimit-name web -j RETURN
+        iptables -A DOCKER-USER -i eth0 -j DROP""",
+        (IN_MESH,),
+    ),
+    "outgoing traffic": (f"{REPLIES}; iptables -A DOCKER-USER -i {BRIDGE} -d 10.0.0.0/8 -j DROP", (OUTGOING,)),
+    "two chains and a set": (
+        f"""ipset -exist create office hash:ip; ipset -exist add office {CLIENT}; iptables -N office; iptables -N deny
+        iptables -A DOCKER-USER -d {AGENT} -j office; iptables -A office -m set ! --match-set office src -g deny
+        iptables -A deny -m comment --comment 'not "our" -j office' -j DROP""",
+        (IN_HOST_MODE,),
+    ),
+}
+"""Rules in DOCKER-USER, and the connections that they deny."""
+FLOWS = (IN_MESH, IN_HOST_MODE, (CLIENT, ADDRESS, 9100), OUTGOING)
+REMOVE_USER_RULES = (
+    "iptables -F DOCKER-USER; for name in f2b-web office deny; do iptables -F $name && iptables -X $name; done 2>/dev/null; :"
+)
+
+
+def add_user_rules(guarded: Guarded, name: str) -> dict[Any, bool]:
+    """Return the connections with their results."""
+    rules, denied = USER_RULES[name]
+    shell(rules)
+    expected = {flow: flow not in denied for flow in FLOWS}
+    assert guarded.connections(expected) == expected
+    return expected
+
+
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 12))])
 def test_drawn_flushes_leave_the_rules_of_a_node_without_any(guarded: Guarded, seed: int, tmp_path: Path) -> None:
-    """Containers get each other's addresses and ports, also between a flush and its repair."""
+    """Containers get each other's addresses and ports, also between a flush and its repair. DOCKER-USER has drawn rules."""
     drawn, running = random.Random(seed), {}
+    expected = add_user_rules(guarded, drawn.choice(list(USER_RULES)))
     base = {line for lines in rules_of_docker().values() for line in lines}
     shell(f"iptables-save >{tmp_path}/saved")
     flushes = (
@@ -666,6 +617,23 @@ def test_drawn_flushes_leave_the_rules_of_a_node_without_any(guarded: Guarded, s
             (number, f"{address}:8080") for number, address in running.items()
         }
         assert found["filter -A DOCKER"][-1].endswith("-j DROP")
+        assert guarded.connections(expected) == expected
+
+
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 8))])
+def test_drawn_rules_in_docker_user_give_each_client_the_same_after_a_drawn_flush(guarded: Guarded, seed: int) -> None:
+    drawn = random.Random(seed)
+    guarded.check()
+    for name in drawn.sample(list(USER_RULES), 4):
+        shell(REMOVE_USER_RULES)
+        guarded.check()
+        expected = add_user_rules(guarded, name)
+        drawn.choice([guarded.docker.observe, guarded.check])()
+        command = drawn.choice([FLUSH, SCRIPT, "iptables -F", "iptables -F FORWARD", "iptables -t nat -F; iptables -F DOCKER-USER"])
+        shell(command)
+        drawn.choice([guarded.docker.observe, guarded.start])()
+        guarded.check()
+        assert guarded.connections(expected) == expected, (name, command)
 
 
 MACHINE = "172.29.8.2"
@@ -762,7 +730,7 @@ def test_a_table_that_iptables_cannot_list_is_no_flush(guarded: Guarded) -> None
 
 
 def test_a_flush_that_leaves_such_a_table_opens_nothing(guarded: Guarded) -> None:
-    shell(f"iptables -t raw -F; iptables -F DOCKER-INGRESS; {LIMITS['a source']}")
+    shell(f"iptables -t raw -F; iptables -F DOCKER-INGRESS; {LIMIT}")
     journal = flush(guarded, f"{FLUSH}; nft 'table ip filter {{ chain FORWARD {{ type filter hook forward priority 0; {NATIVE}; }}; }}'")
     assert "Give your table another name" in journal[-1]
     expected = {OUTGOING: True, UNPUBLISHED: False, IN_HOST_MODE: False}
@@ -771,12 +739,6 @@ def test_a_flush_that_leaves_such_a_table_opens_nothing(guarded: Guarded) -> Non
     guarded.check()
     assert guarded.connections(expected) == expected
     assert "-j DOCKER-FORWARD" in listed("iptables -S") and "UNPUBLISHED" not in listed("iptables-save")
-
-
-def test_a_port_stays_open_for_the_clients_that_a_lost_rule_has_not_denied(guarded: Guarded) -> None:
-    shell(LIMITS["a denied subnet"])
-    flush(guarded)
-    assert guarded.reaches((CLIENT, ADDRESS, 9100))
 
 
 def test_the_rule_against_forged_packets_returns(guarded: Guarded) -> None:

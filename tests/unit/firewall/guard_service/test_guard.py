@@ -32,6 +32,8 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_ser
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_docker import DockerGuard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_lock import open_lock, try_lock
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.user_chain import UserCopy
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Overlay, OverlayWatch
@@ -148,18 +150,35 @@ def test_a_configuration_that_flushes_needs_no_hint_beside_the_guard(guarded: An
     assert firewall_hints(guarded) == ()
 
 
-def test_the_run_and_the_doctor_name_a_port_that_the_guard_keeps_closed(guarded: Any, options: dict[str, Any]) -> None:
-    guarded.files[guard.DOCKER_COPY[4]] = Memory(closed=["5432/tcp"]).text()
-    problem = guard.closed_problem(["5432/tcp"])
-    assert planned(guarded, options).faults == (problem,) and firewall_hints(guarded) == (str(problem),)
+REFUSED = "-A DOCKER-USER -m set ! --match-set office src -j DROP"
+UNLOADABLE = Memory(user=UserCopy({"DOCKER-USER": [REFUSED]}, is_lost=True, refused=REFUSED, error="Set office doesn't exist."))
+
+
+def test_the_run_and_the_doctor_show_the_rule_that_keeps_the_ports_closed(guarded: Any, options: dict[str, Any]) -> None:
+    guarded.files[guard.DOCKER_COPY[4]] = UNLOADABLE.text()
+    (problem,) = planned(guarded, options).faults
+    assert "DOCKER-USER" in problem.item and REFUSED in problem.reason and "load your rules" in problem.fix
+    assert firewall_hints(guarded) == (str(problem),)
     assert planned(guarded, options, keep_rules=False).faults == ()
+
+
+@pytest.mark.parametrize("is_mended", [False, True])
+def test_a_run_lets_the_guard_check_closed_ports_first(guarded, options, monkeypatch, is_mended) -> None:
+    def check(look: Any, *_arguments: Any) -> Any:
+        if is_mended:
+            guarded.files[guard.DOCKER_COPY[4]] = Memory().text()
+        return look()
+
+    guarded.files[guard.DOCKER_COPY[4]] = UNLOADABLE.text()
+    monkeypatch.setattr(sys.modules[build.__module__], "look_until", check)
+    assert len(planned(guarded, options, keep_rules=True).faults) == (not is_mended)
 
 
 @pytest.mark.parametrize("change", [{"keep_rules": False}, {"state": "absent"}])
 @pytest.mark.parametrize("gone", [(), (guard.RUNNING,), (guard.RUNNING, guard.WANTED_LINK)], ids=["running", "paused", "disabled"])
-@pytest.mark.parametrize("closed", [[], ["5432/tcp"]])
+@pytest.mark.parametrize("closed", [False, True])
 def test_a_paused_guard_opens_its_closed_ports_before_it_goes(guarded, options, closed, gone, change) -> None:
-    guarded.files[guard.DOCKER_COPY[4]] = Memory(closed=closed).text()
+    guarded.files[guard.DOCKER_COPY[4]] = (UNLOADABLE if closed else Memory()).text()
     guarded.paths.difference_update(gone)
     first = planned(guarded, options, **change).steps[0].call.actions[0]
     assert first.argv[1] == ("start" if closed and gone else "disable")
@@ -327,8 +346,8 @@ def test_the_guard_repairs_nothing_during_a_change(
     monkeypatch.setattr(guard, "LOCK", str(tmp_path / "lock"))
     monkeypatch.setattr(sys.modules[build.__module__], "Host", lambda: host)
     build(SimpleNamespace(params=options, check_mode=check_mode))
-    lock = apply_guard.open_lock()
-    may_repair = apply_guard.try_lock(lock, fcntl.LOCK_EX)
+    lock = open_lock()
+    may_repair = try_lock(lock, fcntl.LOCK_EX)
     os.close(lock)
     assert may_repair == check_mode
 

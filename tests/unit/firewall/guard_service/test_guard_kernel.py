@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_gua
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends import apply_iptables_boot
 
 from ..encryption.test_encryption_order import DOCKER, DROP
-from .test_guard import apply, repaired
+from .test_guard import apply, planned, repaired
 
 NEW_NETWORK = 0x40000000
 CLOSED = "nft 'add table inet own; add chain inet own input { type filter hook input priority 0; policy drop; }'"
@@ -184,3 +184,27 @@ def test_the_rules_show_whether_esp_passes(node: Any, options: dict[str, Any], b
     assert drops_esp(params, Host())
     apply(node, options, backend=backend, encrypted=True)
     assert not drops_esp(params, Host())
+
+
+STOCK_FILE = "nft 'flush ruleset; table inet filter { chain input { type filter hook input priority filter; }; }'"
+
+
+def test_a_restart_of_nftables_with_the_file_of_debian_moves_no_rule(node: Any, options: dict[str, Any]) -> None:
+    apply(node, options)
+    shell(STOCK_FILE)
+    repaired(node)
+    assert planned(node, options).steps == ()
+
+
+@pytest.mark.parametrize(
+    ("command", "paths", "reason"),
+    [
+        ("nft add rule inet filter input tcp dport 3306 drop", (), "table inet filter has input rules"),
+        ("true", ("/etc/systemd/system/sysinit.target.wants/nftables.service",), "nftables.service is enabled"),
+    ],
+)
+def test_the_plan_says_why_the_backend_changes(node: Any, options: dict[str, Any], command: str, paths: Any, reason: str) -> None:
+    apply(node, options)
+    shell(f"{STOCK_FILE}; {command}")
+    node.paths.update(paths)
+    assert planned(node, options).steps[0].description == f"move the rules from iptables to nftables, because {reason}"
