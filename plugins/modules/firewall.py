@@ -70,7 +70,7 @@ options:
       - V(auto) uses firewalld if it is running, or ufw if it is active. Otherwise it uses nftables if you have rules of nftables, or if
         this module has created its rules there. Otherwise it uses iptables.
       - You have rules of nftables if C(nftables.service) is enabled, or if there is an C(input) chain that neither C(iptables-nft) nor a
-        program such as Docker, libvirt, Kubernetes or fail2ban has created.
+        program such as Docker, libvirt, Kubernetes or fail2ban has created. An empty chain that accepts all packets does not count.
       - The module fails if two firewalls are active, or if firewalld is not running but starts at the next boot.
       - If an earlier run has used another backend, the module removes its rules there. It keeps the rules for published ports if
         O(published) is not set.

@@ -21,6 +21,8 @@ from .nf_tables import NEW_RULE, _name
 DELETE_RULE = 0xA08
 NEW_ELEMENT, DELETE_ELEMENT, NEW_GENERATION = 0xA0C, 0xA0E, 0xA0F
 SOL_NETLINK, ADD_MEMBERSHIP, NFTABLES_GROUP = 270, 1, 7
+SO_RCVBUFFORCE, QUEUE_BYTES = 33, 1 << 25
+"""Room for the notifications about a flush of many rules. The kernel takes this memory only while they wait."""
 MAX_READS = 4096
 DROP = bytes(4)
 LEGACY_TABLES = (
@@ -56,7 +58,7 @@ class RulesWatch:
     def fingerprint(self, more_words: Sequence[bytes] = ()) -> bytes:
         """Return the number of changes of nftables, and the content of the ipsets and of iptables-legacy, which report no changes."""
         words = (*self._words, *more_words)
-        if _has_event(self._events, lambda kind, body: _counts(kind, body, words)):
+        if _has_event(self._events, lambda kind, body: _counts(kind, body, words), if_lost=True):
             self._changes += 1
         found = str(self._changes).encode()
         for path, family, level in LEGACY_TABLES:
@@ -98,10 +100,14 @@ class DeletionWatch:
     def __init__(self, words: Sequence[bytes]) -> None:
         self._words = words
         self._events = _subscribe()
+        # root in a container cannot raise this limit
+        with suppress(PermissionError):
+            self._events.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, QUEUE_BYTES)
 
     def __iter__(self) -> Iterator[bool]:
         while select.select([self._events], [], []):
-            yield _has_event(self._events, self._is_deletion)
+            # If lost notifications counted, a reaction that adds many rules would cause itself again.
+            yield _has_event(self._events, self._is_deletion, if_lost=False)
 
     def _is_deletion(self, kind: int, body: bytes) -> bool:
         return kind == DELETE_RULE and any(word in body for word in self._words)
@@ -114,7 +120,7 @@ def _subscribe() -> socket.socket:
     return events
 
 
-def _has_event(events: socket.socket, counts: Callable[[int, bytes], bool]) -> bool:
+def _has_event(events: socket.socket, counts: Callable[[int, bytes], bool], if_lost: bool) -> bool:
     """Read the notifications of nftables since the last call, and return whether one of them counts."""
     changed = False
     for _read in range(MAX_READS):
@@ -124,14 +130,14 @@ def _has_event(events: socket.socket, counts: Callable[[int, bytes], bool]) -> b
             return changed
         except OSError:
             # the queue was full, so notifications are lost
-            changed = True
+            changed |= if_lost
             continue
         position = 0
         while position < len(received) and not changed:
             length, kind, *_rest = HEADER.unpack_from(received, position)
             changed = counts(kind, received[position + HEADER.size : position + length])
             position += length + 3 & ~3
-    return True
+    return changed or if_lost
 
 
 def _counts(kind: int, body: bytes, words: Sequence[bytes]) -> bool:

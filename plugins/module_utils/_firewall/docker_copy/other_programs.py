@@ -9,7 +9,7 @@ The guard does not restore their rules. So the policy DROP alone would block wha
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ..ruleset.docker_rules import OWN_CHAINS
@@ -25,7 +25,7 @@ class Others(NamedTuple):
     With `lost_policy`, `accepted` has the matches of their lost ACCEPT rules.
     """
 
-    chains: Rules = {}
+    chains: Mapping[str, Sequence[str]] = {}
     drops: bool = False
     lost_policy: bool = False
     accepted: Sequence[str] = ()

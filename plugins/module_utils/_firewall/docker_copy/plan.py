@@ -90,7 +90,7 @@ def has_rules(listing: Listing) -> bool:
 
 def published_ports(copy: Copy) -> set[str]:
     """Return the ports that Docker publishes with iptables, such as "8080/tcp"."""
-    ports = set()
+    ports: set[str] = set()
     for chain in (f"nat {name}" for name in PORT_CHAINS):
         subjects = (subject_of(chain, line) for line in copy.rules.get(chain, ()))
         ports.update(subject.name for subject in subjects if subject and subject.public)

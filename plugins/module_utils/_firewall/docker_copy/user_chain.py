@@ -10,7 +10,7 @@ The guard copies these rules as text. It does not work out what they mean.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from ..ruleset.docker_rules import OWN_CHAINS, USER_CHAIN
@@ -29,7 +29,7 @@ class UserCopy(NamedTuple):
     A copy that `is_of_3_0` closes no port, because that guard has left rules for this.
     """
 
-    chains: Rules = {}
+    chains: Mapping[str, Sequence[str]] = {}
     is_lost: bool = False
     refused: str = ""
     error: str = ""

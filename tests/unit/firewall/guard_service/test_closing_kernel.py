@@ -117,5 +117,8 @@ def test_thousands_of_sources_fit_into_the_table(node: Guarded, new_host: Any, o
     host, sources = new_host(), [f"100.64.{number // 100}.{2 * (number % 100)}" for number in range(1500)]
     apply(host, options, published=[{"port": 5432, "protocol": "tcp", "sources": [*sources, CLIENT]}])
     node.files.update(host.files)
-    assert Watched(node).after(FLUSH)
+    watched = Watched(node)
+    assert watched.after(FLUSH)
+    watched.after("true")
+    assert watched.closing.flushes == 1, "the notifications about the table itself are no flush"
     assert node.reaches((CLIENT, ADDRESS, 5432)) and node.blocks((STRANGER, ADDRESS, 5432))

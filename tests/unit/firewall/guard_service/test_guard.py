@@ -25,6 +25,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_gua
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.apply_guard_setup import program_files
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables_boot import WANTED_LINK
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.read_copy import Memory
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.user_chain import UserCopy
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service import (
     apply_guard_encryption,
     apply_guard_overlay_table,
@@ -33,7 +34,6 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_ser
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_docker import DockerGuard
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_encryption import Encryption
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.apply_guard_lock import open_lock, try_lock
-from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.user_chain import UserCopy
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_lost_rules import StoredRules
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_networks import Network, Networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.guard_service.read_overlays import Overlay, OverlayWatch
