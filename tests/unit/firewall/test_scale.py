@@ -41,7 +41,7 @@ SET_UP: dict[str, Callable[[Any], None]] = {
     "firewalld": lambda host: host.start_firewalld(),
     "nftables": nftables,
 }
-PROGRAMS = {"iptables": 5, "ufw": 5, "firewalld": 8, "nftables": 5}
+PROGRAMS = {"iptables": 5, "ufw": 5, "firewalld": 8, "nftables": 6}
 """The programs for the current rules (iptables-save and ipset for each address family, firewall-cmd four times, or nft twice), for the
 active firewall, and for Docker's published ports. firewalld and nftables also need the filter tables of iptables, which can block peers."""
 

@@ -95,7 +95,8 @@ def test_the_second_run_has_no_steps(applied: Any, requested: dict[str, Any]) ->
     applied.commands.clear()
     assert planned(applied, requested) == []
     of_other_firewall = ["iptables-save -t filter", "ip6tables-save -t filter"]
-    assert applied.commands == ["nft -j list chains", "iptables-save", "nft -j list ruleset", *of_other_firewall]
+    of_backend = ["nft -j list chains", "nft -j -t list table ip6 legacy"]
+    assert applied.commands == [*of_backend, "iptables-save", "nft -j list ruleset", *of_other_firewall]
 
 
 def test_existing_rules_stay_if_published_is_not_set(applied: Any, requested: dict[str, Any]) -> None:

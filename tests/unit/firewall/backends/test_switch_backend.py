@@ -37,7 +37,8 @@ def test_firewalld_starts_with_the_rules_of_the_swarm(host: Any, switching: dict
     done = run(host, switching)
     assert planned.shown(True)["steps"] == done.shown(False)["steps"]
     starts = [step.description.split(": ")[0] for step in done.steps]
-    assert starts == ["permanent", "iptables", "iptables", "iptables", "start and enable firewalld"]
+    assert starts[0] == "move the rules from iptables to firewalld, because the requested backend is firewalld"
+    assert starts[1:] == ["permanent", "iptables", "iptables", "iptables", "start and enable firewalld"]
     assert "systemctl restart docker" in done.steps[-1].impact
     assert (done.returned["reloads_firewalld"], done.returned["starts_firewalld"]) == (True, True)
     assert host.firewalld.sets["meshwork-swarm-4"] == ["10.9.0.11", "10.9.0.12"]
