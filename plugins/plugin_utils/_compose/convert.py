@@ -51,6 +51,8 @@ class Stack:
     """Whether `prune` leaves what a rollback of a service needs."""
     inactive: tuple[str, ...] = ()
     """The services that no active profile has."""
+    variables: Mapping[str, str | None] = field(default_factory=dict, repr=False, compare=False)
+    """The variables that the files use, with their values."""
 
 
 def convert_project(project: Project, read: ReadContent, ignored: Collection[str] = ()) -> Stack:
@@ -80,6 +82,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         problems=not_accepted(doubts, ignored),
         dependencies=_dependencies(project),
         inactive=tuple(f"{project.name}_{name}" for name in project.inactive),
+        variables=project.variables,
     )
 
 

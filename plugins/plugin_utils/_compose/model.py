@@ -66,6 +66,8 @@ class Project:
     """What is valid, but probably not meant. The project has the values that Docker would take."""
     inactive: tuple[str, ...] = ()
     """The services that no active profile has."""
+    variables: Mapping[str, str | None] = field(default_factory=dict, repr=False, compare=False)
+    """The variables that the files use, with their values."""
 
     def message(self, path: str, text: str, accepted_by: str = "") -> Message:
         """Return a message about the option at a path, which any of the files can have."""

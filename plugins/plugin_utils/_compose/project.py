@@ -7,6 +7,7 @@
 import os
 import posixpath
 import re
+from collections import UserDict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from graphlib import CycleError, TopologicalSorter
@@ -30,14 +31,32 @@ SOURCES = ("content", "environment", "file")
 """The options with the content of a config or secret."""
 
 
+class _Watched(UserDict[str, str]):
+    """Variables that note in `used` which of them the files ask for."""
+
+    def __init__(self, variables: Mapping[str, str], used: set[str]) -> None:
+        super().__init__(variables)
+        self._used = used
+
+    def __contains__(self, name: object) -> bool:
+        self._used.add(str(name))
+        return name in self.data
+
+    def __getitem__(self, name: str) -> str:
+        self._used.add(name)
+        return self.data[name]
+
+
 def build_project(
     texts: Texts, paths: Sequence[str], environment: Mapping[str, str], profiles: Collection[str], name: str, tally: Tally
 ) -> Project:
     """Return the project of these files. Raises InvalidFile, InvalidOptions for several mistakes, or OverLimit."""
-    files = Files(texts, posixpath.dirname(os.path.abspath(paths[0])), environment, tally)
+    asked: set[str] = set()
+    files = Files(texts, posixpath.dirname(os.path.abspath(paths[0])), _Watched(environment, asked), tally)
     dotenv = f"{files.folder}/.env"
     defaults = files.read_env_files([{"path": dotenv, "required": False}], {}, files.place(dotenv))
-    files = _with_defaults(files, defaults, paths, name)
+    variables = _with_project_name(files, {**defaults, **environment}, paths, name)
+    files = replace(files, variables=_Watched(variables, asked))
     merged = files.load(paths)
     place = files.place(", ".join(paths))
     if not merged.get("services"):
@@ -61,9 +80,10 @@ def build_project(
             defined = {name: options for name, options in merged[section].items() if name not in left_out}
             sections[section] = _complete_objects(section, defined, used, place)
     errors.check()
-    check_shell_paths(services, defaults, files.variables, place)
-    project = Project(files.variables[NAME], services, sections["networks"], sections["volumes"], sections["configs"], sections["secrets"])
-    return replace(project, doubts=doubts_in_use(project, tally), inactive=tuple(inactive))
+    check_shell_paths(services, defaults, variables, place)
+    project = Project(variables[NAME], services, sections["networks"], sections["volumes"], sections["configs"], sections["secrets"])
+    values = {variable: variables.get(variable) for variable in sorted(asked)}
+    return replace(project, doubts=doubts_in_use(project, tally), inactive=tuple(inactive), variables=values)
 
 
 def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> None:
@@ -88,16 +108,14 @@ def _active(services: Mapping[str, Json], profiles: set[str], place: Place) -> d
     return found
 
 
-def _with_defaults(files: Files, defaults: Mapping[str, str], paths: Sequence[str], name: str) -> Files:
-    """Return the same files with the variables of `.env` and with the name of the project, which the files can use as a variable."""
-    variables = {**defaults, **files.variables}
+def _with_project_name(files: Files, variables: Mapping[str, str], paths: Sequence[str], name: str) -> dict[str, str]:
+    """Return the variables with the name of the project, which the files can use, too."""
     names = [] if name else [name_in(node) for place in map(files.place, paths) for node in files.texts.nodes(place, place)]
     try:
         in_file = substitute(next(filter(None, reversed(names)), ""), variables, lambda _unset: None)
     except ValueError as error:
         raise files.place(paths[-1]).option("name").error(str(error)) from None
-    variables[NAME] = name or variables.get(NAME) or _valid_name(in_file) or _valid_name(posixpath.basename(files.folder))
-    return replace(files, variables=variables)
+    return {**variables, NAME: name or variables.get(NAME) or _valid_name(in_file) or _valid_name(posixpath.basename(files.folder))}
 
 
 def _valid_name(name: str) -> str:

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The option `keep_env` of a stack: these variables have the value of the last deploy, until a run or the inventory sets another one."""
+"""What a stack remembers of the variables of its last deploy.
+
+Those of `keep_env` keep their value, until a run or the inventory sets another one. Of the others from the shell, it has only the names.
+"""
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -78,7 +81,10 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     deploy = Deploy(values, inherited=[name for name in inherited if name in values], defaults=defaults)
     users = {name: _users(stack, name, value, load_with) for name, value in values.items()}
     public = [name for name in values if any({"image", "replicas"}.intersection(found) for found in users[name].values())]
-    deploy = replace(deploy, public=public)
+    of_shell = [name for name in stack.variables if name in shell and name not in (*env, *names, "HOME")]
+    # a variable without a default has its own message
+    unset = [] if stack.problems else [name for name in stack.variables if name not in variables]
+    deploy = replace(deploy, public=public, of_shell=_places_of_shell(stack, of_shell, variables, load), unset=unset)
     notes = [_note(stack.name, deploy, name, env, name in earlier) for name in deploy.inherited if name in last.get("kept", {})]
     return _with_completed_jobs(_with_deploy(stack, replace(deploy, notes=notes), users), last.get("jobs", {}), deploy, load_with)
 
@@ -86,7 +92,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
 def _defaults(names: Sequence[str], env: Mapping[str, str], shell: Mapping[str, str], last: Document) -> dict[str, str]:
     """Return the values that the inventory has itself.
 
-    One counts as unchanged if `-e` hides it, or if it equals that of the `shell`, from which a lookup can have read it.
+    One counts as unchanged if it equals that of the `shell`, from which a lookup can have read it.
     """
     defaults = {name: env.get(name, "") for name in names if name not in last.get("set", ())}
     overridden = {name: _text(value) for name, value in last.get("overridden", {}).items()}
@@ -147,16 +153,41 @@ def _users(stack: Stack, name: str, value: str, load: Load) -> dict[str, list[st
 
     This also finds its ways through other variables, env files, `extends`, secrets and configs.
     """
-    current = _places(stack)
     # a number, a size or a duration stays valid with another digit
     other_digit = re.sub(r"\d(?=\D*$)", lambda digit: "2" if digit[0] == "1" else "1", value)
     for other in (other_digit, f"{value}x", "true", "false", ""):
+        if other == value:
+            continue
         with suppress(SwarmError):
-            probe = current if other == value else _places(load({name: other}))
-            users = {service: differing(own, probe.get(service, {})) for service, own in current.items() if own != probe.get(service)}
-            if users:
+            if users := _changed_places(stack, load({name: other})):
                 return users
-    return {service: [] for service in current}
+    return {service["name"]: [] for service in stack.services}
+
+
+def _places_of_shell(stack: Stack, names: Sequence[str], variables: Mapping[str, str], load: Load) -> dict[str, dict[str, list[str]]]:
+    """Return the places that would change without each of these variables, by service and variable."""
+    found: dict[str, dict[str, list[str]]] = {}
+    for name in names:
+        others = {other: value for other, value in variables.items() if other != name}
+        try:
+            users = _changed_places(stack, load(others))
+        except SwarmError:
+            # the files require it now, and a later commit can add a default
+            users = _users(stack, name, variables[name], lambda probe: load({**variables, **probe}))
+        for service, paths in users.items():
+            if paths:
+                found.setdefault(service, {})[name] = paths
+    return found
+
+
+def _changed_places(stack: Stack, probe: Stack) -> dict[str, list[str]]:
+    """Return the places in which each service differs."""
+    others = _places(probe)
+    changed = {}
+    for service, own in _places(stack).items():
+        if own != others.get(service):
+            changed[service] = differing(own, others.get(service, {}))
+    return changed
 
 
 def _places(stack: Stack) -> dict[str, Json]:

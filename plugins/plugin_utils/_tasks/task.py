@@ -35,6 +35,7 @@ from .._runtime.ansible_internals import (
     host_variables,
     inventory_alone,
     revise_warnings,
+    variables_below_extra,
     warning_text,
     with_replacements,
     without_origin,
@@ -132,6 +133,11 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
     def template_with(raw: Mapping[str, Any]) -> Callable[[Any], Any]:
         return with_replacements(action._templar.copy_with_new_env(available_variables=raw), lambda _part: UNKNOWN)
 
+    @functools.cache
+    def below_extra(host: str) -> Variables:
+        raw = variables_below_extra(action._task, host)
+        return Variables(raw, with_replacements(action._templar.copy_with_new_env(available_variables=raw), lambda _part: UNKNOWN))
+
     is_role = in_site_of_user(variables)
     # a task has the tags of its play, and those of the roles, blocks and imports around it
     play_tags = action._task.tags if is_role else action._task.get_play().tags
@@ -153,7 +159,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
     )
-    return with_only_own_entries(action._task, limited(with_last_deploy(run)))
+    return with_only_own_entries(action._task, limited(with_last_deploy(run, below_extra)))
 
 
 def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:

@@ -96,6 +96,7 @@ def test_a_kept_variable_has_the_value_of_the_last_deploy_unless_the_run_sets_it
     done = play(playbook, hosts, "--check", *arguments, listing=LISTING, **extra)
     (plan,) = [plan for plan in done.of("_host_plan")["m1"]["plans"] if plan["module"] == "services"]
     assert plan["options"]["services"][0]["_deploy"]["values"] == {"TAG": image_tag}, done.output
+    assert plan["options"]["services"][0]["_deploy"]["defaults"] == {"TAG": "2"}, "a later run must not take this value for a new one"
     assert "this run overrides" not in done.text
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The record of an unproved release, as 1.5.0-beta1 and 1.5.0 store it. Never change the sample."""
+"""The record of an unproved release, as 1.5.0 stores it, and the variables of the shell, as 3.1.0 does. Never change the samples."""
 
 import base64
 import json
@@ -10,6 +10,7 @@ import json
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from fakes.releases import CheckedStack, http_server
+from fakes.week import App
 
 CONFIG = {"Name": "meshwork.swarm.release.687307ed0c66004f.1", "Labels": {"io.meshwork.swarm.unproved": "shop_web"}}
 CONTENT = (
@@ -50,3 +51,16 @@ def test_a_record_without_a_digest_allows_a_rollback_for_one_update_and_one_day(
         result = shop.deploy(later_tags[-1])
     assert (result["failed"], shop.running()) == (True, {"web": served})
     assert bool(shop.configs()) == (served != "stored"), "a release that is not rolled back stays unverified"
+
+
+def test_a_run_needs_the_variables_that_a_record_of_3_1_names(run_module, tmp_path):
+    app = App(run_module, tmp_path)
+    app.deploy()
+    content = (
+        '{"format_version": 2, "of_shell": {"app_worker": {"RELEASE": ["image"]}}, "services": {"app_worker": {"after": {}}}, '
+        '"stack": "app"}'
+    )
+    spec = {"Name": "meshwork.swarm.release.sample.9", "Labels": {"io.meshwork.swarm.release": "stack app"}}
+    app.engine.do(Call("POST", "/configs/create", body={**spec, "Data": base64.b64encode(content.encode()).decode()}))
+    app.services["worker"]["image"] = "app:${RELEASE:-latest}"
+    assert "service app_worker: the variable RELEASE is not set" in app.deploy()["msg"]

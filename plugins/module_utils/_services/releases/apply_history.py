@@ -27,6 +27,7 @@ from .history import Deploy, History, Record, parse_record, show_record
 from .last_working import last_working
 from .old_records import LABEL
 from .read_history import Records
+from .shell_variables import after_deploy, changing_places, lost_values
 from .unverified import CHECK, Unverified, is_older, is_unfinished, was_rolled_back
 
 
@@ -42,6 +43,7 @@ class Recording:
         self._deploys = {entry["name"]: Deploy(**entry["_deploy"]) for entry in entries if entry["_deploy"]}
         self._returning = [entry["name"] for entry in entries if entry["_earlier_release"]]
         self._entries = {entry["name"]: entry for entry in entries}
+        self._planned = params["planned"]
         self._rollback = Rollback()
 
     def read(self, listed: ServiceList, records: Records, requested: RequestedServices) -> tuple[RequestedServices, Services]:
@@ -104,6 +106,7 @@ class Recording:
         problems: list[Problem] = []
         for name in [item.name for item in found.items if item.name in self._deploys]:
             problems += self._overruled(name, updates.get(name))
+            problems += self._without_variables(name, updates.get(name))
             new_values = "" if name in changing else self._new_values(name) or self._new_defaults(name)
             if new_values:
                 description = f"check service {name}: it already has {new_values}, which keep_env now keeps"
@@ -127,6 +130,18 @@ class Recording:
         recorded = self._records.of_service(name).state(name).defaults if used else {}
         new = [variable for variable in used if recorded.get(variable) not in (None, deploy.defaults.get(variable))]
         return ", ".join(map(deploy.shown, new))
+
+    def _without_variables(self, name: str, planned: Document | None) -> Iterator[Problem]:
+        """Yield the values of a service that the last deploy took from its environment, and this run would lose."""
+        deploy = self._deploys[name]
+        if not deploy.unset or name not in self._records.services:
+            return
+        history = self._records.of_service(name)
+        if name not in history.record.of_shell:
+            return
+        current = history.spec(name)
+        changing = changing_places(self._entries[name], current, self._records.comparable(planned or current), self._planned)
+        yield from lost_values(name, history.record.of_shell[name], deploy, changing)
 
     def _overruled(self, name: str, planned: Document | None) -> Iterator[Problem]:
         """Yield the changes of others that a variable which the run has not set would undo."""
@@ -179,6 +194,8 @@ class Recording:
                 record = self._after_deploy(history, own, stack)
                 if record is not history.record:
                     self._deployed.append(subject)
+                deploys = {name: deploy for name, deploy in self._deploys.items() if name in own or name in history.services}
+                record = replace(record, of_shell=after_deploy(history.record.of_shell, deploys))
             releases = {name: unverified[name] for name in own if name in unverified}
             record = replace(record, stack=stack, unverified={**record.unverified, **releases})
             if record != parse_record(self._records.configs.content(subject)):

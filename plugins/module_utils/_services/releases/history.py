@@ -24,7 +24,7 @@ from .unverified import Unverified, is_older, is_unfinished
 
 @dataclass(frozen=True)
 class Deploy:
-    """The variables of `keep_env` for one service, in its option `_deploy`."""
+    """The variables of its stack for one service, in its option `_deploy`. The `values` are those of `keep_env`."""
 
     values: Mapping[str, str] = field(default_factory=dict)
     places: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -41,6 +41,10 @@ class Deploy:
     """The variables that are part of an image or a number of replicas. The others can be secrets, as each value of `env`."""
     notes: Sequence[str] = ()
     """What the plan says about the values that the run keeps."""
+    of_shell: Mapping[str, Mapping[str, Sequence[str]]] = field(default_factory=dict)
+    """The places that have their value from the environment of the run, by service and variable."""
+    unset: Sequence[str] = ()
+    """The variables that the files use and the run has not set. They have a default, or a value in `.env`."""
 
     def shown(self, variable: str) -> str:
         return f"{variable}={self.values[variable]}" if variable in self.public else f"{variable}={HIDDEN}"
@@ -96,13 +100,15 @@ class Record:
     is_rolled_back: bool = False
     time: str = ""
     defaults_before: Mapping[str, str] = field(default_factory=dict)
+    of_shell: Mapping[str, Mapping[str, Sequence[str]]] = field(default_factory=dict)
+    """See `Deploy`."""
 
 
 def show_record(record: Record) -> dict[str, Any]:
-    """Return the content that is stored for a record. Only one of a stack with `keep_env` has defaults."""
+    """Return the content that is stored for a record. Only one of a stack with variables has the keys for them."""
 
     def filled(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
-        return {name: value for name, value in pairs if value or name not in ("defaults", "defaults_before")}
+        return {name: value for name, value in pairs if value or name not in ("defaults", "defaults_before", "of_shell")}
 
     return asdict(record, dict_factory=filled)
 

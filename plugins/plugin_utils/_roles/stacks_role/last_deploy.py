@@ -4,11 +4,12 @@
 
 """Gives the stacks with `keep_env` what the swarm remembers of their last deploy."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ....module_utils._base.core.table import Document, Json
+from ..._inventory.templates import UNKNOWN
 from ..._model.run import Run
 from ..._model.site import used_variables
 from ..._model.variables import Variables
@@ -17,14 +18,17 @@ from ..._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 
 RELEASES = "_releases"
 """The key in the report of a live manager. See `read_releases` in module_utils/_operations/swarm/read_objects.py."""
+type BelowExtra = Callable[[str], Variables]
+"""Returns the variables of a host without `-e`."""
 
 
 class WithLastDeploy(Variables):
     """The variables of a host, with the last deploy in each stack that needs it. `releases` returns what the manager has read."""
 
-    def __init__(self, whole: Variables, releases: Callable[[], Document]) -> None:
+    def __init__(self, whole: Variables, releases: Callable[[], Document], below_extra: BelowExtra | None = None) -> None:
         super().__init__(whole.raw, whole.template, whole._strict)
         self.releases = releases
+        self.below_extra: BelowExtra | None = whole.below_extra if isinstance(whole, WithLastDeploy) else below_extra
 
     def value(self, name: str) -> Any:
         """Return the value of a variable."""
@@ -38,7 +42,18 @@ class WithLastDeploy(Variables):
         if not entry.get("keep_env"):
             return entry
         explicit = [name for name in entry["keep_env"] if self._is_set_by_run(entry, source, name)]
-        return {**entry, LAST_DEPLOY: last_deploy_of(entry["name"], self.releases(), explicit)}
+        last = last_deploy_of(entry["name"], self.releases(), explicit)
+        return {**entry, LAST_DEPLOY: {**last, "overridden": self._overridden_by_run(entry["name"], explicit)}}
+
+    def _overridden_by_run(self, stack: str, names: Sequence[str]) -> Json:
+        """Return the values that these variables of `env` have without `-e`."""
+        if not names or not self.below_extra:
+            return {}
+        for entry in self.below_extra(self.raw["inventory_hostname"]).stacks_list:
+            if entry["name"] == stack:
+                env = entry.get("env") or {}
+                return {name: env[name] for name in names if name in env and UNKNOWN not in str(env[name])}
+        return {}
 
     def _is_set_by_run(self, entry: Json, source: str, name: str) -> bool:
         """Return whether a variable of `env` takes its value from `-e`, as in `APP_IMAGE: "{{ app_image }}"`."""
@@ -65,7 +80,7 @@ class WithLastDeploy(Variables):
         return None
 
 
-def with_last_deploy(run: Run) -> Run:
+def with_last_deploy(run: Run, below_extra: BelowExtra | None = None) -> Run:
     """Return the run in which all hosts see the last deploys that a live manager has read."""
 
     def releases() -> Document:
@@ -74,4 +89,4 @@ def with_last_deploy(run: Run) -> Run:
                 return dict(run.info_of(host)["_releases"])
         return {}
 
-    return replace(run, site=run.site.changed(lambda whole: WithLastDeploy(whole, releases)))
+    return replace(run, site=run.site.changed(lambda whole: WithLastDeploy(whole, releases, below_extra)))

@@ -115,7 +115,7 @@ class Selected(WithLastDeploy):
             if LAST_DEPLOY in merged:
                 last = merged[LAST_DEPLOY]
                 own = {name: entry.get("env", {}).get(name, "") for name in merged["keep_env"] if name not in last["set"]}
-                last.update(set=[*last["set"], *given.get("env", ())], overridden=own)
+                last.update(set=[*last["set"], *given.get("env", ())], overridden={**last["overridden"], **own})
             overridden.append(merged)
         return overridden
 

@@ -29,7 +29,18 @@ from .probes import require_safeguards
 from .results import failures, loaded_files
 from .short_output import handles_failure, short_error, without_origin
 from .templates import Unresolved, read_locked_files_as_empty, with_replacements
-from .variables import COLLECTION, Call, call_of, extra_variables, has_quotes, host_variables, role_of, with_gathered_facts, words_of
+from .variables import (
+    COLLECTION,
+    Call,
+    call_of,
+    extra_variables,
+    has_quotes,
+    host_variables,
+    role_of,
+    variables_below_extra,
+    with_gathered_facts,
+    words_of,
+)
 from .vault_values import (
     ciphertext_of,
     decrypted,
@@ -82,6 +93,7 @@ __all__ = [
     "running_inventory",
     "short_error",
     "task_warnings",
+    "variables_below_extra",
     "warning_text",
     "with_gathered_facts",
     "with_replacements",

@@ -4,6 +4,7 @@
 
 """The variables of other hosts, of single roles and of `-e`. A plugin gets only those of its task, and only merged."""
 
+import copy
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -32,6 +33,16 @@ def host_variables(task: Any, host: str, variables: Mapping[str, Any]) -> Mappin
     with suppress(*CHANGED_INTERFACE):
         return {**get_vars(**place, **lists), **of_worker}
     return {**get_vars(**place), **of_worker}
+
+
+@reads_variables
+def variables_below_extra(task: Any, host: str) -> Mapping[str, Any]:
+    """Return the variables that a task would have on a host without `-e`, not yet templated."""
+    manager = copy.copy(task.get_variable_manager())
+    expect_members(manager, "_extra_vars")
+    manager._extra_vars = {}
+    found: Mapping[str, Any] = manager.get_vars(play=task.get_play(), host=inventory_of(task).get_host(host), task=task)
+    return found
 
 
 class Call(NamedTuple):

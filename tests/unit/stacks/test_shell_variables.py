@@ -1,0 +1,127 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A run from another shell does not replace the values of a pipeline with defaults."""
+
+import os
+from unittest import mock
+
+import pytest
+from fakes.week import App
+
+PASSWORD = "Zq81-Kx77-Lm30"
+
+
+@pytest.fixture
+def app(run_module, tmp_path):
+    app = App(run_module, tmp_path)
+    del app.services["db"], app.services["migrate"], app.services["web"]["depends_on"], app.entry["pinned"], app.compose["secrets"]
+    return app
+
+
+def deploy_with(app, **shell):
+    with mock.patch.dict(os.environ, shell):
+        result = app.deploy()
+    assert not result["failed"], result["msg"]
+    return result
+
+
+@pytest.mark.parametrize(
+    ("options", "value", "place"),
+    [
+        ({"image": "shop:${RELEASE:-latest}"}, "abc123", "image"),
+        ({"environment": {"SMTP_PASSWORD": "${RELEASE:-}"}}, PASSWORD, "env.SMTP_PASSWORD"),
+        ({"command": "serve ${RELEASE:+--debug}"}, "yes", "args"),
+        ({"deploy": {"replicas": "${RELEASE-1}"}}, "3", "replicas"),
+        ({"deploy": {"resources": {"limits": {"memory": "${RELEASE:-64M}"}}}}, "128M", "limits.memory"),
+        ({"deploy": {"labels": {"site": "${RELEASE:-test}"}}}, "live", "labels.site"),
+        ({"ports": ["${RELEASE:-8080}:80"]}, "8081", "publish"),
+        ({"volumes": ["${RELEASE:-/srv/a}:/files:ro"]}, "/srv/b", "mounts"),
+    ],
+)
+def test_a_run_without_the_variable_is_refused(app, options, value, place):
+    app.services["worker"].update(options)
+    deploy_with(app)
+    deploy_with(app, RELEASE=value)
+    spec = app.service("worker")["Spec"]
+    message = app.deploy()["msg"]
+    assert f"service app_worker: the variable RELEASE is not set, so its {place} would lose" in message
+    assert "Set RELEASE in the environment" in message
+    assert PASSWORD not in message + app.records()
+    assert app.service("worker")["Spec"] == spec
+    assert not deploy_with(app, RELEASE=value)["changed"]
+
+
+@pytest.mark.parametrize("kind", ["secrets", "configs"])
+def test_a_content_does_not_return_to_its_value_in_the_env_file(app, tmp_path, kind):
+    (tmp_path / ".env").write_text("MAIL_KEY=for-laptops\n")
+    app.compose.setdefault(kind, {})["mail"] = {"environment": "MAIL_KEY"}
+    app.services["worker"][kind] = ["mail"]
+    deploy_with(app)
+    deploy_with(app, MAIL_KEY=PASSWORD)
+    assert f"service app_worker: the variable MAIL_KEY is not set, so its {kind} would lose" in app.deploy()["msg"]
+
+
+def test_a_default_that_comes_later_does_not_replace_a_required_value(app):
+    app.services["worker"]["image"] = "shop:${RELEASE:?}"
+    deploy_with(app, RELEASE="7")
+    app.services["worker"]["image"] = "shop:${RELEASE:-latest}"
+    assert "the variable RELEASE is not set" in app.deploy()["msg"]
+
+
+@pytest.fixture
+def released(app):
+    app.services["worker"].update(image="shop:${RELEASE:-latest}", environment={"LEVEL": "${LEVEL:-info}"})
+    deploy_with(app, RELEASE="7", LEVEL="info")
+    return app
+
+
+def test_a_variable_that_had_its_default_is_not_needed(released):
+    released.services["worker"]["environment"] = {"LEVEL": "${LEVEL:-warning}"}
+    deploy_with(released, RELEASE="8")
+    assert released.container("worker")["Env"] == ["LEVEL=warning"]
+
+
+def test_the_same_value_in_the_env_file_allows_other_changes(released, tmp_path):
+    (tmp_path / ".env").write_text("RELEASE=7\n")
+    released.services["worker"]["user"] = "nobody"
+    deploy_with(released)
+    (tmp_path / ".env").write_text("RELEASE=8\n")
+    deploy_with(released)
+    assert released.images()["worker"] == "shop:8"
+
+
+def test_a_file_can_drop_the_variable(released):
+    released.services["worker"]["image"] = "shop:9"
+    deploy_with(released)
+    assert released.images()["worker"] == "shop:9"
+
+
+def test_an_empty_variable_asks_for_the_default_and_later_runs_need_none(released):
+    deploy_with(released, RELEASE="")
+    assert released.images()["worker"] == "shop:latest"
+    assert not deploy_with(released)["changed"]
+
+
+def test_env_of_the_stack_sets_the_variable(released):
+    released.env["RELEASE"] = "8"
+    deploy_with(released)
+    assert released.images()["worker"] == "shop:8"
+
+
+def test_restart_and_rollback_need_no_variable_and_forget_none(released):
+    deploy_with(released, RELEASE="8")
+    assert not released.rollback()["failed"]
+    assert not released.restart()["failed"]
+    assert "the variable RELEASE is not set" in released.deploy()["msg"]
+    assert released.images()["worker"] == "shop:7"
+
+
+def test_a_deploy_of_another_service_remembers_the_variables_of_all(app):
+    app.services["worker"]["image"] = "shop:${RELEASE:-latest}"
+    app.env["RELEASE"] = "7"
+    deploy_with(app)
+    del app.env["RELEASE"]
+    app.services["web"]["user"] = "nobody"
+    deploy_with(app, RELEASE="7")
+    assert "service app_worker: the variable RELEASE is not set" in app.deploy()["msg"]
