@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
-from urllib.parse import parse_qsl, urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
@@ -30,12 +30,11 @@ def served(engine: FakeEngine) -> Iterator[str]:
             parts = urlsplit(self.path)
             query = {name: json.loads(value) if name == "filters" else value for name, value in parse_qsl(parts.query)}
             body = json.loads(self.rfile.read(int(self.headers.get("Content-Length") or 0)) or "null")
+            path = "/" + unquote(parts.path).split("/", 2)[-1]
             status, answer = 200, {"ApiVersion": "1.41"}
             if not parts.path.endswith("/version"):
                 try:
-                    answer = engine.do(
-                        Call(self.command, "/" + parts.path.split("/", 2)[2], query, body, self.headers.get("X-Registry-Auth", ""))
-                    )
+                    answer = engine.do(Call(self.command, path, query, body, self.headers.get("X-Registry-Auth", "")))
                 except EngineError as error:
                     status, answer = error.status, {"message": error.message}
             text = json.dumps(answer).encode()

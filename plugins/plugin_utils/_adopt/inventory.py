@@ -8,13 +8,15 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast
 
+from ...module_utils._base.core.env_secrets import env_secrets, in_services, of_config
 from ...module_utils._base.core.item import STACK_LABEL
+from ...module_utils._base.core.sensitive import is_rare
 from ...module_utils._base.core.table import Json, dig
 from ...module_utils._base.engine.client import Engine
 from ...module_utils._operations.swarm.model import SWARM, check_swarm, read_swarm
 from ...module_utils._operations.swarm.read import READERS
 from ...module_utils._services.progress.read import ServiceList
-from ...module_utils._services.secrets.model import CONFIG, SECRET
+from ...module_utils._services.secrets.model import CONFIG, SECRET, config_data
 from ...module_utils._services.spec.references import config_names
 from .compose_service import own_labels
 from .containers import host_objects
@@ -22,7 +24,7 @@ from .credentials import to_review
 from .hosts import host_tree, host_variables, left_out_notes, live_manager, members, node_variables, virtual_address_notes
 from .model import Host, accepted, filled, without_defaults
 from .networks import check_complete, ingress_network, local_networks, short_network, swarm_networks
-from .private import Private, add_variable, marked, private, with_texts
+from .private import Mixed, Private, add_variable, marked, private, public_part, with_secrets, with_texts
 from .services import config_content, contents, service_options, short_service
 from .stacks import ComposeFile, Objects, compose_file, stack_members
 from .yaml_text import Template, dump
@@ -53,20 +55,29 @@ class Adopted:
     review: list[str] = field(default_factory=list)
     summary: str = ""
     vault: dict[str, str] = field(default_factory=dict, repr=False)
+    secrets: dict[str, str] = field(default_factory=dict, repr=False)
+    """The possible credentials in `env`, with the proposals for their variables. No other option has them as a text."""
 
     def add(self, path: str, *parts: Mapping[str, Any]) -> None:
         """Add a file of variables if it has any, with an empty line between its parts."""
         comments = {name: f"# {comment}\n" for name, comment in COMMENTS.items() if path == MAIN}
+        if path not in (HOSTS, VAULT):
+            parts = with_secrets(list(parts), self.secrets)
         texts = [comments.get(next(iter(part)), "") + dump(with_texts(part, self._reference)) for part in parts if part]
         if texts:
             self.files[path] = ("---\n" + "\n".join(texts)).encode()
 
     def examine(self, where: str, options: Mapping[str, Any]) -> None:
         """Add the options of an object that seem to have a credential outside of the vault to `review`."""
-        public = with_texts(marked(options, where), lambda value: "" if isinstance(value, Private) else value)
+        public = with_texts(with_secrets(marked(options, where), self.secrets), public_part)
         self.review += [f"{where}: {place}" for place in to_review(public)]
 
     def _reference(self, value: str) -> str:
+        if isinstance(value, Mixed):
+            # Jinja would read braces as its syntax, and change the ends of lines
+            if any(character in public_part(value) for character in "{\r"):
+                return self._reference(private(value, f"text_with_{self.secrets[value.parts[1]]}"))
+            return Template("".join(map(self._reference, value.parts)))
         if not isinstance(value, Private):
             return value
         return Template(f"{{{{ {add_variable(self.vault, f'vault_{value.name.lower()}', value)} }}}}")
@@ -77,6 +88,7 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     manager, result = live_manager(hosts), Adopted()
     check_complete(manager)
     found = members(READERS["nodes"](cast(Engine, manager)), hosts, result.notes)
+    result.secrets = _env_secrets(manager, {name: host for name, (_node, host) in found.items() if host})
     result.notes += virtual_address_notes([host for _node, host in found.values() if host])
     result.notes += left_out_notes(hosts, manager.get("/services"))
     result.add(HOSTS, host_tree(found))
@@ -106,6 +118,15 @@ def adopt(hosts: Sequence[Host]) -> Adopted:
     if sections:
         result.files[NOTES] = "\n".join(sections).encode()
     return result
+
+
+def _env_secrets(manager: Host, hosts: Mapping[str, Host]) -> dict[str, str]:
+    workloads = list(in_services(manager.get("/services")))
+    for name, host in hosts.items():
+        for listed in host.get("/containers/json"):
+            container = host.get(f"/containers/{listed['Id']}/json")
+            workloads.append(of_config(f"{name}_{container['Name'].lstrip('/')}", container["Config"]))
+    return env_secrets(workloads)
 
 
 def _printable(lines: Sequence[str]) -> list[str]:
@@ -150,6 +171,11 @@ def _objects(manager: Host, result: Adopted) -> Json:
     # `site` deploys the stacks last, so they cannot define what other services need
     free_networks = _without(networks, {network["name"] for item, _own in alone.values() for network in item.values["networks"]})
     free_configs = _without(configs, {name for item, _own in alone.values() for name in config_names(item.values)})
+    # the file of a config in a stack has no variables
+    rare = [secret.encode(errors="replace") for secret in result.secrets if is_rare(secret)]
+    free_configs = _without(
+        free_configs, [name for name, (item, _own) in configs.items() if any(part in config_data(item) for part in rare)]
+    )
     files = [compose_file(stack, own, free_networks, free_configs) for stack, own in sorted(stacks.items())]
     defined = {definition for file in files for definition in file.defined}
     if secrets:
@@ -177,7 +203,7 @@ def _without(objects: Objects, names: Collection[str]) -> Objects:
 
 def _stack(file: ComposeFile, result: Adopted) -> Json:
     """Return the entry of a stack. Adds its files to the result."""
-    text, variables = file.text()
+    text, variables = file.text(result.secrets)
     result.files[f"{STACKS}/{file.stack}.yml"] = f"---\n{text}".encode()
     result.files.update({f"{STACKS}/{path}": content for path, content in file.contents.items()})
     env = {name: private(value, name) for name, value in variables.items()}

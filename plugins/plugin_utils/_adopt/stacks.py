@@ -21,7 +21,7 @@ from .._compose.load import load_project
 from .._compose.model import Content
 from .compose_service import compose_service, own_labels
 from .model import filled
-from .private import Private, add_variable, free_name, marked, with_texts
+from .private import Mixed, Private, add_variable, free_name, marked, with_secrets, with_texts
 from .services import exact_differences
 from .yaml_text import dump
 
@@ -74,11 +74,13 @@ class ComposeFile:
         self.defined.update([] if options is None else [(section, name)])
         return key
 
-    def text(self) -> tuple[str, dict[str, str]]:
-        """Return the text of the file, and the values of its variables."""
+    def text(self, secrets: Mapping[str, str]) -> tuple[str, dict[str, str]]:
+        """Return the text of the file, and the values of its variables. See `with_secrets` for the `secrets`."""
         variables: dict[str, str] = {}
 
         def escaped(value: str) -> str:
+            if isinstance(value, Mixed):
+                return "".join(map(escaped, value.parts))
             return f"${{{add_variable(variables, value.name.upper(), value)}}}" if isinstance(value, Private) else value.replace("$", "$$")
 
         parts = [
@@ -86,6 +88,7 @@ class ComposeFile:
             for section, own in self.sections.items()
             if own
         ]
+        parts = with_secrets(parts, secrets)
         return "\n".join(dump(with_texts(part, escaped), for_ansible=False) for part in [{"version": "3"}, *parts]), variables
 
     def _without_name(self, key: str, options: Json) -> Json | None:
@@ -94,7 +97,7 @@ class ComposeFile:
 
     def read_back(self) -> Stack:
         """Return the objects that the module `stacks` makes of the file. Raises SwarmError."""
-        text, variables = self.text()
+        text, variables = self.text({})
 
         def read(path: str) -> str:
             if path != "/compose.yml":

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the values from the vault and the contents of secrets, so that no result of a module shows them.
+"""Finds the values from the vault, the contents of secrets and the credentials in `env`, so that no result of a module shows them.
 
 Ansible does not record from which variables a template made a text. So the output is searched for their values.
 """
@@ -14,7 +14,7 @@ import math
 import re
 import shlex
 import string
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
 from urllib.parse import quote, quote_plus
@@ -23,6 +23,8 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString
 
 from ...module_utils._base.core.context import Context, packed
+from ...module_utils._base.core.env_secrets import Workload, env_secrets, in_options
+from ...module_utils._base.core.harmless import names_credential
 from ...module_utils._base.core.private import PRIVATE
 from ...module_utils._base.core.sensitive import (
     FREE_TEXTS,
@@ -116,6 +118,12 @@ def learn_contents(secrets: Iterable[Mapping[str, Any]]) -> None:
         # binary data is in no option
         with suppress(ValueError):
             learn([base64.b64decode(entry.get("content_base64") or "").decode()])
+
+
+def learn_stack(services: Sequence[Json], variables: Mapping[str, str | None]) -> None:
+    """Add the credentials in `env` of the services, and in the variables of their files. Most of these set an option that is no secret."""
+    named = {name: value for name, value in variables.items() if names_credential(name)}
+    learn(env_secrets([*in_options(services), Workload("", "", named)]))
 
 
 def learn_definitions(entries: Iterable[Any]) -> None:
@@ -231,6 +239,7 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
             learn_once()
             return _with_censored_events(with_censored_messages(result))
         learn_once()
+        learn(env_secrets(list(in_options(given))))
         # a host gets no secret that it does not get anyway
         if used := secrets_in(given, NEVER_SHOWN):
             given = {**given, OPTION: sorted(used)}

@@ -18,6 +18,7 @@ from ...module_utils._services.planner.fingerprints import differing, places
 from ...module_utils._services.releases.history import Deploy
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
+from .._runtime.known_secrets import learn_stack
 
 LAST_DEPLOY = "_last_deploy"
 """A private key of an entry. From the swarm, it has the `kept` values, the `defaults` that the inventory had then, and the values of
@@ -72,6 +73,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
             variables[name] = kept
 
     stack = load(variables)
+    learn_stack(stack.services, stack.variables)
     values = {name: variables[name] for name in names if name in variables}
     _refuse_secrets(stack, values)
 

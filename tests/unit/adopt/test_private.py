@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.credentials import is_harmless, to_review
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.harmless import is_harmless
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._adopt.credentials import to_review
 from fakes.recorded_swarm import RecordedEngine
 
 from .round_trip import RoundTrip

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Hides the values from the vault and the contents of secrets, and the values that they replace."""
+"""Hides the values from the vault, the contents of secrets and the credentials in `env`, and the values that they replace."""
 
 from __future__ import annotations
 
@@ -69,22 +69,23 @@ def _is_word(secret: str, text: str) -> bool:
 
 def rare_secrets_in(value: Any) -> set[str]:
     """Return the secrets that are not in a value by chance, as the user postgres is in the name of an image."""
-    return set(filter(_is_rare, _known_in(value)))
+    return set(filter(is_rare, _known_in(value)))
 
 
-def _is_rare(secret: str) -> bool:
+def is_rare(secret: str) -> bool:
+    """Return whether a secret is unlikely to be in another text by chance."""
     return len(secret) >= (LONG if re.fullmatch("[a-z]+", secret) else SHORT)
 
 
 def has_rare_secret(value: Any) -> bool:
     """Return whether a value has a secret of this run, and not by chance."""
-    return any(map(_is_rare, secrets_in(value)))
+    return any(map(is_rare, secrets_in(value)))
 
 
 def suspect(texts: Sequence[str]) -> None:
     """Hide texts that have a secret as a whole, unless this run knows which part it is."""
     if not has_rare_secret(texts):
-        KNOWN.update(Suspected(text) for text in texts if _is_rare(text) and text not in (HIDDEN, CHANGED))
+        KNOWN.update(Suspected(text) for text in texts if is_rare(text) and text not in (HIDDEN, CHANGED))
 
 
 def has_secret_hostname(option: str, value: Any) -> bool:

@@ -17,8 +17,11 @@ from collections.abc import Mapping
 from typing import IO, Any
 from urllib.parse import quote
 
+from ..core.docker_names import SERVICE_LABEL
+from ..core.env_secrets import env_secrets, in_services, of_config
 from ..core.errors import EngineError, EngineUnreachable, MissingLibrary, NoLeader, OutOfSequence, SwarmError
 from ..core.plan import Call
+from ..core.sensitive import KNOWN
 
 MINIMUM_API = (1, 41)
 TESTED_API = (1, 51)
@@ -81,7 +84,9 @@ class Engine:
         Raises EngineError, OutOfSequence, NoLeader and EngineUnreachable.
         """
         timeout = max(wait, self._client.timeout or 0)
-        return _content(self._host, call, self._send(call, json=call.body, timeout=timeout).text)
+        answer = _content(self._host, call, self._send(call, json=call.body, timeout=timeout).text)
+        _learn_secrets(call, answer)
+        return answer
 
     def raw(self, call: Call, timeout: float) -> bytes:
         """Return a body that is not JSON, such as logs. Raises as `do`."""
@@ -127,6 +132,19 @@ def _content(host: str, call: Call, text: str) -> Any:
             f"The Engine at {host} answered {call} with {len(text)} characters that are not valid JSON. "
             "Check `journalctl -u docker` and any proxy in front of the socket, then run again."
         ) from None
+
+
+def _learn_secrets(call: Call, answer: Any) -> None:
+    """Hide the credentials of the `env` that a module has read. Only the Engine knows them after the inventory has changed."""
+    if call.method != "GET" or not answer:
+        return
+    if call.path == "/services":
+        KNOWN.update(env_secrets(list(in_services(answer))))
+    elif call.path.startswith("/containers/") and "Config" in answer:
+        # the values of a task can be the names of other services
+        is_task = SERVICE_LABEL in (answer["Config"].get("Labels") or {})
+        if not is_task:
+            KNOWN.update(env_secrets([of_config(answer.get("Name", ""), answer["Config"])]))
 
 
 def _message(body: str) -> str:

@@ -16,6 +16,7 @@ from ..._backups.restic.mounts import TEMPORARY_LABEL
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
 from ..._base.core.item import Item
+from ..._base.core.sensitive import without_secrets
 from ..._base.core.table import Document, dig
 from ..._base.core.values import without_prefix
 from ..._cluster.membership.model import instant
@@ -213,7 +214,7 @@ def _task(task: Document, service: Document, clock: float) -> Shown:
     changed = [key for key in DEFINITION if dig(task, ("Spec", key)) != dig(service, ("TaskTemplate", key))]
     moved = changed == ["Placement"] and task["Status"]["State"] == "running"
     status: Document = task["Status"]
-    error = " ".join(without_credentials(str(status.get("Err") or "")).split())
+    error = " ".join(without_credentials(without_secrets(str(status.get("Err") or ""))).split())
     if len(error) > 2 * ERROR_LENGTH:
         error = f"{error[:ERROR_LENGTH]} ... {error[-ERROR_LENGTH:]}"
     ports = (status.get("PortStatus") or {}).get("Ports") or ()

@@ -109,7 +109,7 @@ def _hiding(row: Row, labels_path: Path) -> Row:
         return value
 
     def put(document: Json, value: Any) -> None:
-        for place, text in (*places(get(document)), *places(value)):
+        for place, text in (*places(get(document)), *places(marked(value))):
             if is_sensitive(text):
                 table.nested(document, labels_path)[place] = WHOLE
         table.put(row, document, value)
