@@ -14,6 +14,7 @@ from typing import Any
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._hosts.haproxy.model import endpoint
 from ...module_utils._services.spec.edge_labels import HTTP, PREFIX, TCP, Route, read_routes
+from .line_breaks import has_line_break
 from .swarm import Swarm
 
 type Shown = Mapping[str, Any]
@@ -196,7 +197,9 @@ def _invalid_names(nodes: Sequence[Shown], services: Sequence[Shown], addresses:
 
 
 def _other_address(node: Shown, addresses: Mapping[str, str]) -> str | None:
-    return addresses.get(node["hostname"]) or addresses.get(node.get("name", ""))
+    address = addresses.get(node["hostname"]) or addresses.get(node.get("name", ""))
+    # the role refuses such an entry, and other runs keep the address that the edge has
+    return str(address).strip() if address and not has_line_break(address) else None
 
 
 def addresses_by_hostname(nodes: Sequence[Shown], addresses: Mapping[str, str]) -> dict[str, str]:

@@ -6,7 +6,7 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import fields
+from dataclasses import fields, replace
 from typing import Any
 
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int, check_type_list
@@ -15,6 +15,7 @@ from ...module_utils._cluster.membership.certificate import dns_names
 from ...module_utils._hosts.haproxy.model import FILE, FOLDER, UNIT, completed
 from .._runtime.known_secrets import censored_message
 from .haproxy import Settings, configuration
+from .line_breaks import line_break_problem
 from .plan import Backend, addresses_by_hostname, plan_edge, shared_ports, valid_backends
 from .swarm import Swarm
 
@@ -24,8 +25,8 @@ type Shown = Mapping[str, Any]
 _TYPES: Mapping[object, Any] = {
     int: check_type_int,
     bool: check_type_bool,
-    Sequence[str]: check_type_list,
-    str: lambda text: str(text or ""),
+    Sequence[str]: lambda texts: [str(text).strip() for text in check_type_list(texts)],
+    str: lambda text: str(text or "").strip(),
 }
 """Ansible checks the variables of a role, but does not convert them. With `-e`, all are strings."""
 
@@ -35,6 +36,9 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
 
     `swarm` is cluster_info of a manager, `own` that of this host, and `host` the result of _edge_host.
     """
+    mistakes = [line_break_problem(f"edge_{name}", value) for name, value in variables.items()]
+    if any(mistakes):
+        return {"problems": list(filter(None, mistakes))}
     if "nodes" not in swarm:
         state = f"state {swarm['membership']['state']}, role {swarm['membership']['role'] or 'none'}"
         fix = "Run the playbook `edge`, which finds one, or set edge_manager to a live manager."
@@ -43,6 +47,8 @@ def plan_host(variables: Shown, swarm: Shown, own: Shown, host: Shown) -> dict[s
     if is_default:
         variables = {**variables, "redirect_to_https": bool(variables["certificates"])}
     settings = Settings(**{field.name: _TYPES[field.type](variables[field.name]) for field in fields(Settings)})
+    # white space in these sections belongs to the file, and another text would reload HAProxy
+    settings = replace(settings, extra_config=str(variables["extra_config"] or ""))
     public = {settings.http_port: "edge_http_port", settings.https_port if settings.certificates else 0: "edge_https_port"}
     public.pop(0, None)
     statistics = {int(port): address for address, port in re.findall("^(.*):([0-9]+)$", settings.statistics)}

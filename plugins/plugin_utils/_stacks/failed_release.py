@@ -17,6 +17,7 @@ from ...module_utils._base.core.table import Json
 from ...module_utils._services.releases.on_failure import ROLLBACK_ALL
 from ...module_utils._services.releases.release import Release
 from .._compose.options import DEPLOY_OPTIONS
+from .._runtime.applied import SWARM, note_restored
 from .._runtime.results import merge_results
 
 type RunServices = Callable[[Json], Mapping[str, Any]]
@@ -81,6 +82,7 @@ def end_failed_release(
         if rollback.get("failed") or rollback.get("unreachable"):
             lines.append(f"The rollback has failed, too: {rollback.get('msg')}")
     reverted.returned += reverted.scheduled
+    note_restored(SWARM, [f"service {name}" for name in (*release.returned, *reverted.returned, *reverted.removed)])
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
     staying = [name for name in (*release.updated, *release.created, *release.scheduled, *release.resumed) if name not in gone]
     lines += _outcome_lines(release, reverted, staying)

@@ -40,7 +40,7 @@ from .._runtime.ansible_internals import (
     with_replacements,
     without_origin,
 )
-from .._runtime.applied import note_applied
+from .._runtime.applied import SWARM, note_applied, note_restored
 from .._runtime.command_plays import has_own_plays
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import with_variables
@@ -238,6 +238,7 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
         record_module(action._task.action.rpartition(".")[2], action._task.args)
         execute = functools.partial(without_removals, action, variables, execute)
     result = gate.judge(execute())
+    note_restored(variables.get("inventory_hostname", ""), result.get("_restored", ()))
     if gate.warning and result.get("changed"):
         Display().warning(gate.warning)
     warn_once(missing_timers(result))
@@ -274,7 +275,7 @@ def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
 def finish_phase(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> Json:
     """Record and show what the module of a phase has done, and return the result for Ansible."""
     if run.in_site and not (run.check_mode or task.only_reads or action._task.no_log):
-        note_applied(result)
+        note_applied(SWARM if task.on_manager else run.host, result)
     result = _for_output(action, run, result)
     for line in step_lines(action._task, run, result):
         Display().display(f"{run.host}: {line}")

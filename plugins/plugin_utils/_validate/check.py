@@ -20,6 +20,7 @@ from ...module_utils._cluster.membership.model import Membership, show_membershi
 from ...module_utils._services.containers.ports import PREDEFINED
 from ...module_utils._site.read import site_module
 from .._compose.plan import planned_networks
+from .._edge.line_breaks import line_break_problem
 from .._inventory.read_unparsed import unparsed_sources
 from .._inventory.source import located, where
 from .._members.local_networks import UNREAD, overlapping_ranges, parse_host, shared_pools
@@ -113,6 +114,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     for file in sorted(LOCKED_FILES):
         report.skip(f"{file}: this file needs its vault password or its key.")
     _check_variables(run, report)
+    _check_edge(run, report)
     report.refuse(same_machines(run))
     check_addresses(run, report)
     report.warn(variables_without_effect(given, run.active))
@@ -162,6 +164,14 @@ def _check_variables(run: Run, report: Report) -> None:
     report.refuse(run.site.unknown_variables(run.active))
     report.refuse(run.site.problems)
     report.refuse(run.site.differences(run.host, run.active))
+
+
+def _check_edge(run: Run, report: Report) -> None:
+    for host in run.own.raw["groups"].get("edge") or run.active:
+        own = run.site[host]
+        for name in filter(own.source, variables_by_role()["edge"]):
+            if problem := line_break_problem(name, own.value(name)):
+                report.refuse([located(where(own.raw, name), problem)])
 
 
 def _compare_local_networks(run: Run, report: Report) -> None:

@@ -174,6 +174,7 @@ def read_settings(host: Host) -> Shown:
         "error": "",
         "live_restore": settings.get("live-restore") is True,
         "without_iptables": settings.get("iptables") is False,
+        "ip": str(settings.get("ip") or ""),
         "dns": [str(server) for server in servers] if isinstance(servers, list) else [],
     }
 

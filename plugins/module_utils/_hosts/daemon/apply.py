@@ -33,7 +33,7 @@ from .image_store import read_choice
 from .model import effects, known_keys, merge, render, same_settings
 from .own_keys import RECORD_FILE, read_record, record_text, role_settings
 from .packages import LIBRARIES, alternatives
-from .plan import Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
+from .plan import SERVICE, Daemon, Marker, RequestedDaemon, missing, plan_daemon, show_daemon
 from .plan_role import certificate_files, follow_swarm, plan_role, role_results, starts_engine
 from .read_data_folder import open_folder, process_arguments, read_containers, read_copy, read_folder, same_folder, stranded_folder
 from .read_nested_overlay import read_nested_overlay
@@ -60,6 +60,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._host = host or Host(float(params["wait_timeout"]))
         self._restarted = False
         self._rolled_back = False
+        self._has_old_file = False
         self._marker = Marker()
         self._version: tuple[int, ...] = ()
         context = HostContext.of(params)
@@ -261,12 +262,16 @@ class DaemonWork(Reconciliation[Daemon]):
             self._write_marker((), ())
 
     def _restart(self) -> None:
+        written = self._host.read(self.requested.path)
         try:
             restart_or_roll_back(self._host, self.requested.path, write_settings, self._lost)
         except RolledBack:
             self._rolled_back = True
             self._record_restored()
             raise
+        finally:
+            # also if Docker does not start with the previous file either
+            self._has_old_file = self._host.read(self.requested.path) != written
 
     def _write_record(self, old: Record, new: Record) -> None:
         if old != new:
@@ -285,7 +290,8 @@ class DaemonWork(Reconciliation[Daemon]):
         return lost and f"in the data folder {path}, this node has lost {lost}"
 
     def apply_results(self) -> Mapping[str, Any]:
-        return {"rolled_back": self._rolled_back}
+        restored = {"_restored": [self.requested.path, SERVICE]} if self._has_old_file else {}
+        return {"rolled_back": self._rolled_back, **restored}
 
     def show(self, state: Daemon) -> Mapping[str, Any]:
         return show_daemon(self.requested, state)

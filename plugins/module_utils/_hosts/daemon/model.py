@@ -23,6 +23,7 @@ RELOADED = frozenset(
         "default-ipc-mode",
         "default-runtime",
         "default-shm-size",
+        "default-stop-timeout",
         "insecure-registries",
         "labels",
         "live-restore",

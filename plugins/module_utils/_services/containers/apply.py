@@ -115,6 +115,10 @@ class ContainersWork(Reconciliation[Containers]):
         broken = self._broken_before(found, self._changed)
         return [] if self._context.unjudged else [*filter(None, (unready(item) for item in running if item.name not in broken))]
 
+    def apply_results(self) -> Mapping[str, Any]:
+        restored = [f"container {name}" for name in self._changes.restored]
+        return {"_restored": restored} if restored else {}
+
     def show(self, state: Containers) -> Mapping[str, Any]:
         return {name: {**show(CONTAINER, item.values), "running": is_running(item)} for name, item in state.items.items()}
 

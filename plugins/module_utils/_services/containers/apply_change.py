@@ -71,6 +71,7 @@ class Changes:
         self._containers = containers
         self._deadline = deadline
         self.displaced: dict[str, Item] = {}
+        self.restored: list[str] = []
         self._trials: list[_Trial] = []
         self._has_waited = False
         """Whether the last change has already waited for its ports, so nothing that they can need has started since."""
@@ -190,6 +191,7 @@ class Changes:
             with _reported(results, f"{previous} could not be restored"):
                 if trial.previous:
                     self._restore(trial.previous, trial.entry)
+                    self.restored.append(name)
                     results.append(f"{previous} is restored.")
                 elif trial.started and name != failed:
                     results.append(f"Container {name} is stopped, since it had the port or the address of another one.")
@@ -198,6 +200,7 @@ class Changes:
         for old in self.displaced.values():
             with _reported(results, f"Container {old.name} is down, and could not start again"):
                 self._start(old.id)
+                self.restored.append(old.name)
                 results.append(f"Container {old.name} runs again, unchanged.")
         return results
 

@@ -244,8 +244,21 @@ def _refusal(cluster: Cluster, failure: Failure) -> Closed | None:
     return why_closed(target, sockets, (), is_host_mode=True, is_refused=True) if target in sockets else None
 
 
+def _other_address(failure: Failure) -> str:
+    """Return `ip` of daemon.json, if it keeps a port in host mode from the node's address. It applies only on the default bridge."""
+    evidence = failure.host.evidence
+    address = (evidence.get("settings") or {}).get("ip") or ""
+    if failure.port["mode"] != "host" or not failure.is_dead or address in ("0.0.0.0", "::", evidence["membership"]["node_addr"]):
+        return ""
+    tasks = [task for task in evidence["containers"] if task["service"] == failure.service["name"]]
+    return address if any("bridge" in task["networks"] for task in tasks) else ""
+
+
 def _cause(cluster: Cluster, failure: Failure) -> tuple[str, str, str]:
     """Return the ID, the cause and the fix."""
+    if address := _other_address(failure):
+        cause = f"`ip` in /etc/docker/daemon.json binds this port to {address} only"
+        return "F118", cause, "If other hosts need the port, set `ip: null` in engine_daemon, and run site"
     if failure.hits:
         finding = case_of(failure.host, failure.hits).finding
         return finding.id, str(failure.hits[0].obstacle), finding.fix

@@ -19,6 +19,7 @@ from ..._model.run import Run
 from ..._model.variables import Variables
 from ..entries import present
 from ..services_role.ports import container_ports, listening_ports, ports_of, requested_services, swarm_ports
+from .daemon_address import unbound_ports
 from .limits import deploys_services, limit_mistakes, limits_for, requested_limits
 
 PORT_KEYS = ("name", "state", "publish")
@@ -63,6 +64,8 @@ def judge_ports(run: Run, manager: str) -> Verdict:
     if "action" in run.selection or "firewall" in run.skipped_tags:
         return found
     manager = manager or run.host
+    if deploys_services(run) and run.changes_swarm:
+        found.problems.extend(unbound_ports(run, manager))
     limited = [host for host in run.active if run.site[host].source("firewall_published") or run.info_of(host).get("_limits")]
     if not (limited or run.info_of(manager).get("_limits")):
         return found

@@ -243,3 +243,17 @@ def test_an_interrupted_replacement_of_the_ingress_network_restarts_nothing(host
     next(each for each in networks if each["ingress"]).update(name="meshwork-ingress-bypass", ingress=False)
     del hosts["node3"]["namespaces"]["ingress_sbox"]
     assert (only(hosts).id, only(hosts).repair) == ("F123", None)
+
+
+@pytest.mark.parametrize(
+    ("address", "network", "is_named"), [("127.0.0.1", "bridge", True), ("0.0.0.0", "bridge", False), ("127.0.0.1", "", False)]
+)
+def test_the_address_of_the_engine_is_named_for_a_port_in_host_mode(hosts: Hosts, address: str, network: str, is_named: bool) -> None:
+    web = next(service for service in hosts["node1"]["swarm"]["services"] if service["name"] == "web")
+    web["ports"][0]["mode"] = "host"
+    name, task = next((name, task) for name in hosts for task in hosts[name]["containers"] if task["service"] == "web")
+    task["networks"].update({network: "172.17.0.2"} if network else {})
+    hosts[name]["settings"] = {"error": "", "live_restore": False, "without_iptables": False, "ip": address}
+    close(hosts, name, tuple(hosts))
+    (finding,) = [finding for finding in diagnose(hosts) if finding.id == "F118"]
+    assert (address in finding.cause and "`ip: null` in engine_daemon" in finding.fix) is is_named

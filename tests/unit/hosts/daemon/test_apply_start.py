@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.reconcil
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.work import Outcome
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host import Host
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply, apply_start, read_data_folder, read_service
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.applied import note_applied, note_restored, take_applied
 
 OLD = '{"log-driver": "local"}\n'
 GRAPH = "failed to start daemon: error initializing graphdriver: driver not supported: nope\n"
@@ -207,3 +208,20 @@ def test_no_secret_is_shown(line: str) -> None:
     reason = apply_start.find_reason(f"{line}\n", None, PROXY)
     assert "hu%sh" not in reason and '"%sh"' not in reason and "abc-def" not in reason
     assert apply_start.find_reason("failed to start daemon: no space left\n", PROXY) == "failed to start daemon: no space left"
+
+
+@pytest.mark.parametrize("fails", ["nope", "driver"], ids=["starts again", "stays down"])
+def test_the_last_lines_leave_out_the_restored_settings(host: EngineHost, fails: str) -> None:
+    take_applied()
+    host.file.write_text(OLD)
+    host.fails = fails
+    written = run(host, storage_driver="nope")
+    for name in ("node3", "node1", "node2"):
+        note_applied(name, written)
+    note_restored("node2", run(host, restart=True)["_restored"])
+    assert take_applied() == ["It has applied:", f'  node1, node3: {host.file}: set storage-driver to "nope"']
+
+
+def test_the_default_stop_timeout_needs_no_restart(host: EngineHost) -> None:
+    result = run(host, default_stop_timeout=30)
+    assert ([step["action"] for step in result["steps"]], result["pending_restart"]) == (["write", "reload"], [])

@@ -4,11 +4,14 @@
 """The HAProxy configuration of the role edge."""
 
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.follow import other_addresses
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.role import plan_host, refusal
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.swarm import Swarm
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import learn
 from fakes.edge import with_defaults
 
@@ -143,3 +146,30 @@ def test_a_domain_from_the_vault_is_only_in_the_configuration() -> None:
     plan = planned(shop)
     assert plan["has_secret"] and "zebra.example.org" in plan["configuration"]
     assert plan["routes"] == ["  (hidden) -> service shop, port 8000 on node1"]
+
+
+TEXTS = ("certificates", "statistics", "connect_timeout", "client_timeout", "server_timeout", "drain_timeout", "check_interval")
+
+
+def with_text(text: str) -> list[dict[str, Any]]:
+    """Each variable that becomes a part of a line."""
+    lists = [{"edge_trusted_proxies": [text]}, {"edge_trusted_proxies": text}, {"edge_bind_addresses": [text]}]
+    return [*({f"edge_{name}": text} for name in TEXTS), *lists, {"edge_addresses": {"node1": text}}]
+
+
+@pytest.mark.parametrize("variables", [*with_text("5s\n    user root"), *with_text("5s\ruser root")], ids=str)
+def test_a_line_break_is_refused(variables: dict[str, Any]) -> None:
+    found = planned(service("web", host="a.example"), **variables)
+    assert [problem.partition(":")[0] for problem in found["problems"]] == [*variables]
+    assert "configuration" not in found
+
+
+def test_a_line_break_at_the_end_is_dropped() -> None:
+    web = service("web", host="a.example")
+    for folded, plain in zip(with_text("10.0.0.1\n"), with_text("10.0.0.1"), strict=True):
+        assert configuration(web, **folded) == configuration(web, **plain)
+
+
+def test_a_deploy_keeps_the_address_that_the_edge_has() -> None:
+    configured = SimpleNamespace(swarm="c1", addresses={"node1": "10.0.0.1"})
+    assert other_addresses(configured, Swarm([NODE], [], []), {"node1": "10.0.0.2\nuser root"}) == configured.addresses

@@ -180,3 +180,26 @@ def test_a_rollback_does_not_open_a_retired_port(variables: Any, is_refused: boo
     sides = {"before": {"admin": {"publish": []}}, "after": {"admin": {"publish": [{"target_port": 80, "published_port": 9000}]}}}
     problems = plan_limits(run, {"m1": {"services": {"phase": "services", **plan_with("services", **sides)}}})["problems"]
     assert ["it opens 9000/tcp again to any client" in text for text in problems] == [True] * is_refused
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize(
+    ("variables", "swarm", "is_refused"),
+    [
+        ({}, {}, True),
+        ({"engine_daemon": {"ip": "10.0.0.1", "dns": "{{ later }}"}}, {}, True),
+        ({}, {"_published": {"9000/tcp": "host"}}, True),
+        ({"swarm_published": [LIMIT]}, {}, False),
+        ({"swarm_published": [PUBLIC]}, {}, False),
+        ({}, OPEN, False),
+        ({"engine_daemon": {"ip": "0.0.0.0"}}, {}, False),
+        ({"engine_daemon": {"ip": None}}, {}, False),
+        ({"swarm_services": [admin({"published_port": 9000, "target_port": 80, "mode": "host"})]}, {}, False),
+    ],
+    ids=["new", "undefined neighbor", "from host mode", "limited", "on purpose", "old", "all addresses", "removed", "host mode"],
+)
+def test_the_address_of_the_engine_does_not_hide_a_port_of_the_mesh(way: str, variables: Any, swarm: Any, is_refused: bool) -> None:
+    run = run_with(swarm, {"engine_daemon": {"ip": "127.0.0.1"}, "swarm_published": [], **variables}, **WAYS[way])
+    problems = judge_ports(run, "m1").problems
+    assert [all(word in text for word in ("engine_daemon", "9000/tcp", "swarm_published")) for text in problems] == [True] * is_refused
+    assert run.hosts.limits or way != "role" or not is_refused
