@@ -34,6 +34,10 @@ options:
     type: list
     elements: str
     default: []
+  engine_hold:
+    description: Also upgrade the held packages of the Engine, and hold them again.
+    type: bool
+    default: false
   plan_only:
     description: Only update the package lists, and return the work.
     type: bool
@@ -94,6 +98,7 @@ def main() -> None:
         "reboot": {"type": "str", "choices": ["always", "needed", "never"], "default": "needed"},
         "engine_version": {"type": "raw", "default": ""},
         "engine_packages": {"type": "list", "elements": "str", "default": []},
+        "engine_hold": {"type": "bool", "default": False},
         "plan_only": {"type": "bool", "default": False},
         "package_timeout": {"type": "int", "default": 3600},
     }

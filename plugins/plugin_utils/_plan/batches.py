@@ -20,7 +20,7 @@ from .._results.common import CLUSTER_TOKENS, LIVE_MANAGER_INFO, SITE_HOST_PLAN,
 from .._results.hosts import CLUSTER_RESULT, ENGINE_CONFIG, FIREWALL_RESULT, HOST_GWBRIDGE_RESULT
 from .._results.result import Result
 from .._roles.cluster_role.tasks import configure_swarm, join_workers
-from .._roles.engine_role.tasks import configure_engine, find_engine_work
+from .._roles.engine_role.tasks import configure_engine, find_engine_work, has_tasks
 from .._roles.firewall_role.tasks import apply_firewall_rules
 from .._roles.host_role.tasks import configure_gwbridge, configure_kernel, list_gwbridge_members
 from .._roles.live_manager_role.joins import first_ingress, read_after_join, read_join_tokens, read_new_nodes
@@ -101,7 +101,7 @@ def _batched_phases(run: Run) -> set[str]:
         plans = run.site[host].result(SITE_HOST_PLAN).get("plans", {})
         engine, gwbridge = (plans.get(name, {}).get("results", {}) for name in ("engine", "gwbridge"))
         membership = run.info_of(host).get("membership", {})
-        installs = bool(engine.get("_install")) or run.site[host].engine_python == "venv"
+        installs = has_tasks(engine) or run.site[host].engine_python == "venv"
         # the start of a stopped Engine shows its swarm
         can_change = membership.get("state") != "inactive" and (bool(engine.get("_install")) or not membership.get("engine_version"))
         if can_change or _restarts(engine) or _restarts(gwbridge):

@@ -15,8 +15,10 @@ class EngineConfig(Registered, total=False):
     running: bool
     python: str
     _ask: list[str]
+    _holds: Json
     _install: Json
     _restart_reason: str
+    _users: list[str]
 
 
 ENGINE_CONFIG = Result("engine_config", EngineConfig)

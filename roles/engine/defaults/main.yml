@@ -18,6 +18,7 @@ engine_system_python: /usr/bin/python3
 engine_pip_arguments: ""
 engine_daemon: {}
 engine_registry_cas: {}
+engine_users: []
 engine_wait_for: [mounts, interfaces]
 engine_swarm: true
 engine_restart: drained

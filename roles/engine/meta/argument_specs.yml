@@ -97,6 +97,16 @@ argument_specs:
           - The CA certificates of private registries, in PEM format, by C(HOST) or C(HOST:PORT). V(null) removes one. Other certificates stay.
         type: dict
         default: {}
+      engine_users:
+        description: Existing users that the role adds to the group C(docker). Other members stay.
+        type: list
+        elements: str
+        default: []
+      engine_hold:
+        description:
+          - V(true) holds the packages of Docker, so that only our runs change their version. V(false) releases them.
+          - Without this variable, the role changes no hold.
+        type: bool
       engine_wait_for:
         description:
           - What Docker and its containers wait for at boot. A change does not restart Docker.

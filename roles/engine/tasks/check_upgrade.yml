@@ -8,6 +8,7 @@
     name: "{{ __engine_install.upgrade }}"
     state: present
     allow_downgrade: true
+    allow_change_held_packages: "{{ true if __engine_install.held else omit }}"
     install_recommends: "{{ false if __engine_install.manager == 'apt' else omit }}"
     allowerasing: "{{ omit if __engine_install.manager == 'apt' else __engine_install.replace }}"
   check_mode: true

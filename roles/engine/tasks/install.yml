@@ -6,6 +6,10 @@
   ansible.builtin.include_tasks: repository.yml
   when: __engine_install.repository | length > 0
 
+- name: Release the held packages of a host that is in no swarm
+  ansible.builtin.include_tasks: release.yml
+  when: __engine_install.held | default([]) | length > 0 and __engine_install.upgrade | length == 0
+
 - name: Install the missing packages
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
   vars:
@@ -15,7 +19,7 @@
 
 - name: Check the upgrade of the Engine before a node is drained
   ansible.builtin.include_tasks: check_upgrade.yml
-  when: __engine_install.upgrade | length > 0
+  when: __engine_checks_upgrade
 
 - name: Create or update the virtual environment
   ansible.builtin.include_tasks: venv.yml
@@ -24,6 +28,6 @@
 - name: Configure the Engine after the installation
   meshwork.swarm.daemon_config:
     _phase: configure_engine
-    _installed: "{{ 'up_to_date' if __engine_install.upgrade and engine_upgrade_check is not changed else 'done' }}"
+    _installed: "{{ 'up_to_date' if __engine_checks_upgrade and engine_upgrade_check is not changed else 'done' }}"
     wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

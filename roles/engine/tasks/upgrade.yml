@@ -4,10 +4,20 @@
 ---
 # The work on a node that the role maintenance has taken out of service.
 - name: Upgrade the packages of the Engine
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
-  vars:
-    __engine_list: upgrade
   when: engine_config['_install'].upgrade | default([]) | length > 0
+  block:
+    - name: Release the held packages
+      ansible.builtin.include_tasks: release.yml
+      when: engine_config['_install'].held | length > 0
+
+    - name: Install the new packages
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/packages.yml"
+      vars:
+        __engine_list: upgrade
+  always:
+    - name: Hold the packages again
+      ansible.builtin.include_tasks: holds.yml
+      when: engine_config['_install'].held | length > 0
 
 - name: Restart the Engine
   meshwork.swarm.daemon_config:

@@ -8,6 +8,7 @@
     reboot: "{{ __upgrade_work.reboot }}"
     engine_version: "{{ engine_version | default(omit, true) }}"
     engine_packages: "{{ engine_packages | default(omit, true) }}"
+    engine_hold: "{{ engine_hold | default(omit, true) }}"
     package_timeout: "{{ __upgrade_work.package_timeout | default(omit) }}"
   register: upgrade_result
 

@@ -24,13 +24,14 @@ from ..._base.core.work import Reconciliation
 from ..._base.system.distribution import next_kernel_without_modules, next_kernel_without_vxlan
 from ..._base.system.host import Host
 from ..._base.system.packages import installed
+from .holds import hold_command
 from .offer import APT
 from .read_data_folder import pending_move
 from .read_next_start import read_zones
 from .read_offer import open_lists, read_held, run_when_free
 from .read_saved_availability import read_saved_availability
 from .read_system import package_manager
-from .selection import PackageRequest, questions, select
+from .selection import PackageRequest, next_versions, questions, select
 from .upgrade import FIREWALLS, RECORD, Software, describe, next_action, plan_upgrade
 from .versions import parse_packages, upstream
 
@@ -56,7 +57,9 @@ class UpgradeWork(Reconciliation[Software]):
         if not manager and params["scope"] != "none":
             raise SwarmError("This host has neither apt nor dnf. Upgrade its packages yourself, and run the playbook reboot.")
         version, packages = params["engine_version"], parse_packages(params["engine_packages"], manager)
-        self._request = PackageRequest(manager, params["scope"], str(version or ""), packages, isinstance(version, float))
+        unquoted = isinstance(version, float)
+        self._request = PackageRequest(manager, params["scope"], str(version or ""), packages, unquoted, bool(params.get("engine_hold")))
+        self._released: list[str] = []
         self._commands: tuple[Command, ...] = ()
         self._found = Software()
         self._upgraded = False
@@ -87,22 +90,26 @@ class UpgradeWork(Reconciliation[Software]):
 
     def _read_packages(self) -> Software:
         host, request, manager = self._host, self._request, self._request.manager
-        with open_lists(host, manager, self._plan_only and self._checking) as lists:
+        held = read_held(host, manager)
+        self._released = request.released(installed(host, held), held) if request.hold else []
+        with open_lists(host, manager, self._plan_only and self._checking, self._released) as lists:
             if self._plan_only:
                 lists.update()
             if self._plan_only and manager == "apt" and not self._checking:
                 # waits for the installation of an interrupted run
                 host.output(Command((*APT, "check")))
-            held = read_held(host, manager)
             packages = installed(host, [*request.known, *held])
-            selection = select(request, packages, lists.available(questions(request, packages, held)), held)
+            available = lists.available(questions(request, packages, held))
+            selection = select(request, packages, available, [name for name in held if name not in self._released])
             if selection.problems:
                 return Software(problems=selection.problems)
-            offer = lists.ask(selection.commands(manager))
+            locked = [] if manager == "apt" else self._released
+            offer = lists.ask(selection.without(locked).commands(manager))
             if offer.error and selection.containerd:
                 # the requested Engine can need the next containerd
                 selection = replace(selection, containerd={})
-                offer = lists.ask(selection.commands(manager))
+                offer = lists.ask(selection.without(locked).commands(manager))
+        offer = replace(offer, packages={**offer.packages, **next_versions(request, selection, locked, packages, available)})
         self._commands = selection.commands(manager)
         not_upgraded = dict.fromkeys((*offer.kept, *selection.kept))
         kept = tuple(name for name in not_upgraded if name not in selection.pins and name not in selection.containerd)
@@ -128,11 +135,19 @@ class UpgradeWork(Reconciliation[Software]):
     def apply(self, step: Step) -> None:
         if step.action == "upgrade":
             self._jumps = self._read_jumps(self._host)
-            for command in step.call.actions:
-                run_when_free(self._host, command)
+            self._hold(self._released, False)
+            try:
+                for command in step.call.actions:
+                    run_when_free(self._host, command)
+            finally:
+                self._hold(list(installed(self._host, self._released)), True)
         else:
             self._host.do(step.call)
         self._upgraded = True
+
+    def _hold(self, packages: list[str], hold: bool) -> None:
+        if packages:
+            run_when_free(self._host, hold_command(self._request.manager, packages, hold))
 
     def show(self, state: Software) -> Mapping[str, Any]:
         return {}

@@ -79,6 +79,14 @@ class System:
     """Whether containers of the distribution's Engine cannot use Unix sockets with this kernel."""
     candidate: str = ""
     """The version of the distribution's Engine, if a host without Docker could get it."""
+    holds: Mapping[str, bool] = field(default_factory=dict)
+    """Whether each installed package of the Engine is held. Read only if engine_hold is set."""
+    users: Mapping[str, bool] = field(default_factory=dict)
+    """Whether each of engine_users is in the group docker. One that does not exist is left out."""
+
+    @property
+    def held(self) -> list[str]:
+        return [name for name, is_held in self.holds.items() if is_held]
 
 
 @dataclass(frozen=True)

@@ -32,6 +32,7 @@ from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
 from .own_keys import RECORD_FILE
 from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, with_impacts, write_step
+from .plan_users_and_holds import user_and_hold_problems, user_and_hold_results, user_and_hold_steps
 from .role import Role, SwarmEngines
 from .series import release, untested_lines
 from .start_order import plan_start_order
@@ -44,7 +45,7 @@ ONLY_AS_SOURCE = 25
 
 
 def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: bool) -> Plan[Daemon]:
-    """Return the steps of the role. Those of the installation are only shown, in check mode.
+    """Return the steps of the role. Those of the installation, the users and the holds are only shown, in check mode.
 
     In a real run, the plan has only the subnet of docker0 while something is missing: the role installs it, and runs the module again.
     """
@@ -60,7 +61,7 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
     order, warnings, faults = plan_start_order(found.order, found.files)
     steps += [*order, *_other_steps(role, installation, found)]
     package_problems = _still_missing(role, found.system) if role.installed else installation.problems
-    problems = [*package_problems, *settings.problems, *problems]
+    problems = [*package_problems, *settings.problems, *problems, *user_and_hold_problems(role, found.system)]
     if checking:
         problems += _unavailable(installation, found.system)
     if found.stranded and requested.swarm:
@@ -82,6 +83,8 @@ def plan_role(role: Role, requested: RequestedDaemon, found: Daemon, checking: b
         warnings.append(f"Docker must restart for {reason}, but engine_restart is never. Run again with engine_restart: drained.")
     record = requested.record
     all_steps = (*installs, *steps, *_with_record(settings.steps, found.record != record))
+    if checking:
+        all_steps += tuple(user_and_hold_steps(role, installation, found.system))
     return Plan(
         found, replace(after, record=record), all_steps, tuple(problems), (*settings.warnings, *warnings), (*settings.faults, *faults)
     )
@@ -204,6 +207,7 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
         "packages": list(installation.packages),
         "upgrade": list(installation.upgrade),
         "allow_downgrade": bool(has_versions or role.packages or installation.upgrade),
+        "held": system.held if installation.engine or installation.upgrade else [],
         "replace": bool(installation.replaces),
         "repository": "" if system.has_source else installation.repository,
         "codename": system.distribution.codename,
@@ -225,6 +229,7 @@ def role_results(role: Role, state: Daemon) -> dict[str, Any]:
         "_next_engine": next_engine(installation, system) if is_replaced or not state.running else "",
         "_restart_reason": restart_reason,
         "_trust": asdict(state.trust),
+        **user_and_hold_results(role, system),
     }
 
 

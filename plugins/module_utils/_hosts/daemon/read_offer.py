@@ -7,17 +7,23 @@
 from __future__ import annotations
 
 import os
+import re
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 
 from ..._base.core.commands import Command, Finished, failed
 from ..._base.core.waiting import look_until
 from ..._base.system.host import Host
+from .holds import without_holds
 from .offer import APT, Offer, read_available, read_locked, read_offer, simulation
 
 LOCK_SECONDS = 300
+DPKG_STATUS = "/var/lib/dpkg/status"
 VERSION_LOCKS = ("/etc/dnf/plugins/versionlock.list", "/etc/dnf/versionlock.toml")
+_LOCKED = re.compile(r"Could not get lock|lock was locked by another process")
+"""The errors of apt-get, and of dpkg below apt-mark."""
 
 
 def run_when_free(host: Host, command: Command) -> None:
@@ -25,7 +31,7 @@ def run_when_free(host: Host, command: Command) -> None:
 
     apt waits for the lock of dpkg, but not for those of its lists and downloads, which its daily jobs hold.
     """
-    done = look_until(lambda: host.run(command), lambda done: not done.status or "Could not get lock" not in done.errors, LOCK_SECONDS)
+    done = look_until(lambda: host.run(command), lambda done: not done.status or not _LOCKED.search(done.errors), LOCK_SECONDS)
     if done.status:
         raise failed(command, done)
 
@@ -75,14 +81,25 @@ class Lists:
 
 
 @contextmanager
-def open_lists(host: Host, manager: str, temporary: bool = False) -> Iterator[Lists]:
-    """Yield the package lists of the host. For check mode, apt can use `temporary` ones, which are empty until their update."""
-    if manager != "apt" or not temporary:
+def open_lists(host: Host, manager: str, temporary: bool = False, released: Collection[str] = ()) -> Iterator[Lists]:
+    """Yield the package lists of the host. For check mode, apt can use `temporary` ones, which are empty until their update.
+
+    apt answers as if the `released` packages were not held. dnf cannot.
+    """
+    if manager != "apt" or not (temporary or released):
         yield Lists(host, manager)
         return
     with tempfile.TemporaryDirectory(prefix="meshwork-") as folder:
-        # apt downloads as its own user
-        os.chmod(folder, 0o755)
-        os.mkdir(f"{folder}/partial")
-        settings = (f"Dir::State::Lists={folder}", "Dir::Cache::pkgcache=", "Dir::Cache::srcpkgcache=")
+        settings = ["Dir::Cache::pkgcache="]
+        if temporary:
+            # apt downloads as its own user
+            os.chmod(folder, 0o755)
+            os.mkdir(f"{folder}/partial")
+            settings = [f"Dir::State::Lists={folder}", *settings, "Dir::Cache::srcpkgcache="]
+        if released:
+            # `apt-get update` deletes the files that it does not know in the folder of the lists
+            status = Path(folder, "dpkg", "status")
+            status.parent.mkdir()
+            status.write_text(without_holds(host.read(DPKG_STATUS) or "", released), encoding="utf-8", errors="surrogateescape")
+            settings.append(f"Dir::State::status={status}")
         yield Lists(host, manager, [f"--option={setting}" for setting in settings])

@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+import grp
 import os
+import pwd
 import re
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from glob import glob
@@ -29,6 +31,7 @@ from ..._base.system.distribution import (
 )
 from ..._base.system.host import Host
 from ..._base.system.packages import installed, libraries
+from .holds import holdable
 from .installation import (
     OF_DISTRIBUTION,
     OF_DOCKER,
@@ -43,8 +46,8 @@ from .installation import (
 )
 from .offer import Offer, install, removal
 from .packages import LIBRARIES
-from .role import Role
-from .versions import unavailable
+from .role import GROUP, Role
+from .versions import parse_packages, unavailable
 
 if TYPE_CHECKING:
     from .read_offer import Lists
@@ -70,6 +73,7 @@ def read_system(host: Host, role: Role) -> System:
     manager = package_manager(host)
     system = System(read_distribution(host), manager, host.has("dockerd"), host.has("docker"), read_python(role))
     system = replace(system, denies_sockets=denies_sockets(host, system, os.uname().release))
+    system = replace(system, holds=read_holds(host, role, manager), users=read_users(role.users))
     names = relevant_packages(role, system)
     if not names:
         return system
@@ -86,6 +90,27 @@ def read_system(host: Host, role: Role) -> System:
         snaps=tuple(path for path in SNAPS if host.exists(path)),
         has_source=_has_source(host, repository_url(role, system.distribution)),
     )
+
+
+def read_holds(host: Host, role: Role, manager: str) -> dict[str, bool]:
+    """Return whether each installed package of the Engine is held."""
+    if role.hold is None or not manager:
+        return {}
+    from .read_offer import read_held
+
+    held = read_held(host, manager)
+    return {name: name in held for name in installed(host, holdable(manager, parse_packages(role.packages, manager)))}
+
+
+def read_users(names: Sequence[str]) -> dict[str, bool]:
+    """Return whether each user that exists is in the group docker."""
+    users = {}
+    for name in names:
+        with suppress(KeyError):
+            primary = pwd.getpwnam(name).pw_gid
+            users[name] = False
+            users[name] = grp.getgrnam(GROUP).gr_gid in os.getgrouplist(name, primary)
+    return users
 
 
 def kernel_companions(host: Host, manager: str, running: str) -> list[str]:
@@ -133,11 +158,11 @@ def _ask(host: Host, role: Role, system: System, checking: bool, question: Calla
     from .read_offer import open_lists
 
     # if a repository does not answer, the lists that the host has can be enough
-    with suppress(CommandFailed), open_lists(host, system.manager, checking) as lists:
+    with suppress(CommandFailed), open_lists(host, system.manager, checking, system.held) as lists:
         if not role.installed:
             lists.update()
         return question(lists)
-    with open_lists(host, system.manager) as lists:
+    with open_lists(host, system.manager, released=system.held) as lists:
         return question(lists)
 
 
@@ -161,7 +186,8 @@ def _with_answers(host: Host, lists: Lists, role: Role, system: System, member: 
     installation = plan_installation(role, system, member)
     packages = installation.upgrade or installation.packages
     erasing = ["--allowerasing"] if installation.replaces and system.manager != "apt" else []
-    if not packages or installation.problems:
+    # dnf cannot simulate the change of a locked package
+    if not packages or installation.problems or (system.held and system.manager != "apt"):
         return system
     command = install(system.manager, [*packages, *erasing])
     return replace(system, offer=lists.ask([command]))

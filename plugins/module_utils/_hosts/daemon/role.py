@@ -12,6 +12,9 @@ from typing import Any
 
 from ..._base.core import venv
 
+GROUP = "docker"
+"""Its members can use the socket of the Engine."""
+
 
 @dataclass(frozen=True)
 class Role:
@@ -35,6 +38,8 @@ class Role:
     registry_cas: Mapping[str, Any] = field(default_factory=dict)
     allow_incompatible: bool = False
     allow_equal_ports: bool = False
+    users: tuple[str, ...] = ()
+    hold: bool | None = None
     installed: bool = False
     up_to_date: bool = False
 
@@ -70,4 +75,4 @@ def _like(default: Any, value: Any) -> Any:
     if isinstance(default, tuple):
         items = value.split(",") if isinstance(value, str) else value
         return tuple(str(item) for item in items if item)
-    return type(default)(value)
+    return value if default is None else type(default)(value)

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from ..._base.core.commands import Command
 from ..._base.core.plan import Problem
+from .holds import holdable
 from .installation import OF_DOCKER, REPLACED
 from .offer import upgrade
 from .packages import Versions
@@ -26,6 +27,8 @@ class PackageRequest:
     version: str = ""
     packages: Sequence[Wanted] = ()
     unquoted: bool = False
+    hold: bool = False
+    """engine_hold: the holds of the Engine's packages do not apply to this upgrade."""
 
     @property
     def known(self) -> tuple[str, ...]:
@@ -33,6 +36,11 @@ class PackageRequest:
         own = (*engines(self.manager), *OF_DOCKER, *WITH_ENGINE, *CONTAINERD, *REPLACED)
         requested = [package.name for package in self.packages]
         return tuple(dict.fromkeys((*requested, *own)))
+
+    def released(self, installed: Versions, held: Collection[str]) -> list[str]:
+        """Return the held packages that the upgrade may change."""
+        own = holdable(self.manager, self.packages) if self.hold else ()
+        return [name for name in own if name in held and name in installed]
 
     def wanted(self, installed: Versions) -> list[Wanted]:
         """Return the packages of the Engine on this host, with the requested versions."""
@@ -57,6 +65,13 @@ class Selection:
         """Return the commands of the upgrade."""
         containerd = {name: Wanted(name, version).argument(manager) for name, version in self.containerd.items()}
         return upgrade(manager, self.only, {**self.pins, **containerd})
+
+    def without(self, names: Collection[str]) -> Selection:
+        """Return the selection that does not name these packages."""
+        only = None if self.only is None else [name for name in self.only if name not in names]
+        pins = {name: argument for name, argument in self.pins.items() if name not in names}
+        containerd = {name: version for name, version in self.containerd.items() if name not in names}
+        return replace(self, only=only, pins=pins, containerd=containerd)
 
 
 def questions(request: PackageRequest, installed: Versions, held: Collection[str]) -> list[str]:
@@ -91,6 +106,21 @@ def select(request: PackageRequest, installed: Versions, available: Versions, he
     moving = [name for name in CONTAINERD if name in installed and name not in held and name not in pins]
     names = [name for name in moving if selection.only is None or name in selection.only]
     return replace(selection, containerd={name: version for name in names if (version := _same_major(name, installed, available))})
+
+
+def next_versions(
+    request: PackageRequest, selection: Selection, names: Sequence[str], installed: Versions, available: Versions
+) -> dict[str, str]:
+    """Return the new versions of these packages, from the repositories alone. dnf cannot simulate the upgrade of a locked package."""
+    requested = {package.name: package.version for package in request.wanted(installed)}
+    versions = {}
+    for name in names:
+        if selection.only is not None and name not in selection.only:
+            continue
+        version = selection.containerd.get(name) or _newest(Wanted(name, requested.get(name, "")), installed, available)
+        if version and version != _newest(Wanted(name), installed, {}):
+            versions[name] = version
+    return versions
 
 
 def _full(installed: Versions) -> Versions:
@@ -130,7 +160,7 @@ def _held_elsewhere(request: PackageRequest, held: Sequence[Wanted], installed: 
         Problem(
             package.name,
             f"this package is held at {upstream(newest(installed[package.name]))}, but the requested version is {package.version}",
-            f"run `{unhold} {package.name}` on this host, or correct engine_version",
+            f"run `{unhold} {package.name}` on this host, or correct engine_version. With `engine_hold: true`, the run moves the hold",
         )
         for package in held
         if not package.among(installed)

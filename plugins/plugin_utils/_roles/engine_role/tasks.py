@@ -5,6 +5,8 @@
 """The tasks of the role engine."""
 
 import posixpath
+from collections.abc import Mapping
+from typing import Any
 
 from ....module_utils._base.core.bridge_subnets import OPTION
 from ....module_utils._base.core.own_keys import record_of
@@ -77,6 +79,12 @@ def configure_engine(run: Run) -> Json:
     return options
 
 
+@module_task(only_reads=True)
+def read_holds(run: Run) -> Json:
+    """Return the options of daemon_config for a task in check mode, after the packages have changed."""
+    return {"_role": run.own.options("engine", *VARIABLES), "_installed": "up_to_date", "swarm": False}
+
+
 @decision()
 def plan_engine_restarts(run: Run) -> Json:
     """Plan the restarts for new settings or packages of the Engine, and for the repairs of other roles."""
@@ -110,11 +118,16 @@ def plan_engine_restarts(run: Run) -> Json:
     }
 
 
+def has_tasks(results: Mapping[str, Any]) -> bool:
+    """Return whether daemon_config has left packages, users or holds to the modules of Ansible."""
+    return any(results.get(name) for name in ("_install", "_users", "_holds"))
+
+
 @decision()
 def find_engine_work(run: Run) -> Json:
     """Return whether `any` host needs packages or a restart. All hosts take part in a restart."""
     results = [run.site[name].result(ENGINE_CONFIG) for name in run.active]
-    installs = any(result.get("_ask") or result.get("_install") for result in results)
+    installs = any(result.get("_ask") or has_tasks(result) for result in results)
     return {"any": installs or find_waiting_engines(run)["any"]}
 
 

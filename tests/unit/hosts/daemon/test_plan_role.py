@@ -59,7 +59,7 @@ def install(found: Daemon, **variables: Any) -> dict[str, Any]:
 
 def test_the_defaults_are_those_of_the_role() -> None:
     defaults = yaml.safe_load((Path(__file__).resolve().parents[4] / "roles/engine/defaults/main.yml").read_text())
-    assert parse_role({name: defaults[f"engine_{name}"] for name in VARIABLES}) == Role()
+    assert parse_role({name: defaults.get(f"engine_{name}") for name in VARIABLES}) == Role()
 
 
 @pytest.mark.parametrize(
