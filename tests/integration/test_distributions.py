@@ -170,10 +170,12 @@ def test_a_held_engine_stays_with_a_warning(hosts: Machines, reader: Reader) -> 
     hosts.shell(ROCKY, "dnf versionlock add docker-ce docker-ce-cli")
     try:
         output = reader.types(f"{PLAYBOOK}upgrade --check -e upgrade_scope=engine -e engine_version=")
+        own = reader.types(f"{PLAYBOOK}upgrade --check -e upgrade_scope=engine -e engine_version= -e engine_hold=true")
     finally:
         hosts.shell(UBUNTU, "apt-mark unhold docker-ce docker-ce-cli")
         hosts.shell(ROCKY, "dnf versionlock clear")
     assert shows(output, "No host needs an upgrade") and shows(output, "keeps docker-ce, docker-ce-cli at the current version")
+    assert shows(own, "restart Docker as version") and not shows(own, "at the current version")
 
 
 @pytest.mark.usefixtures("updated")

@@ -164,7 +164,8 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
         restart(node)
         line = "docker node ls --format '{{.ManagerStatus}}' | grep -c 'Leader\\|Reachable'"
         eventually(partial(cluster.shell, node, line, check=False), "2\n".__eq__, 120, "all managers are reachable")
-    assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker")
+    major, minor = map(int, cluster.engine_versions()[0].split(".")[:2])
+    assert ansible.playbook("site.yml").succeeded().shows("restart Docker on one worker") == ((major, minor) < (29, 10))
 
     backup = ("backup.yml", "-e", json.dumps({"backup_folder": str(tmp_path), "backup_allow_interruption": True, "backup_encrypt": False}))
     ansible.playbook(*backup, timeout=600).succeeded()
@@ -173,7 +174,6 @@ def test_a_last_manager_that_the_workers_do_not_call_is_mended(cluster: Machines
     # only a restart of the collection lets the manager call the workers
     cluster.shell(cluster.manager, "systemctl restart docker", timeout=180)
     listing = "docker network inspect ingress --format '{{len .Peers}}'"
-    major, minor = map(int, cluster.engine_versions()[0].split(".")[:2])
     if (major, minor) >= (29, 10):
         # its workers call the present managers, so there is nothing to mend
         eventually(partial(cluster.shell, cluster.manager, listing, check=False), "3\n".__eq__, 120, "the workers have called the manager")
