@@ -14,7 +14,7 @@ from .module import Runner
 
 REQUESTED: dict[str, Any] = {"subnets": [{"subnet": "10.44.0.0/24"}], "mtu": 1400, "replace": "in_use", "wait_timeout": 30}
 TCP = {"Protocol": "tcp", "TargetPort": 80, "PublishedPort": 8080, "PublishMode": "ingress"}
-HOST = {"Protocol": "tcp", "TargetPort": 9100, "PublishedPort": 9100, "PublishMode": "host"}
+HOST = {"Protocol": "tcp", "TargetPort": 9100, "PublishMode": "host"}
 UDP = {"Protocol": "udp", "TargetPort": 53, "PublishedPort": 5353, "PublishMode": "ingress"}
 
 

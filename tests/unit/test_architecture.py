@@ -25,7 +25,8 @@ HOUSE = {
     "_networks": ("definitions", "connectivity", "attachments", "gwbridge"),
     "_services": (
         *("commands", "secrets", "http_checks", "spec", "registries", "local_data", "jobs"),
-        *("endpoints", "planner", "progress", "releases", "waiting", "rollout", "images", "volumes", "containers", "secret_rotation"),
+        *("endpoints", "planner", "progress", "releases", "waiting", "rollout", "images", "volumes"),
+        *("replacements", "containers", "secret_rotation"),
     ),
     "_operations": ("network_replacement", "ingress", "swarm", "maintenance", "job_timers"),
     "_backups": ("restic", "schedules", "restore_and_move"),

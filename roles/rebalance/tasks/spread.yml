@@ -7,6 +7,7 @@
     require_healthcheck: "{{ rebalance_require_healthcheck }}"
     storage: "{{ maintenance_mounts.storage | default({}) }}"
     wait_timeout: "{{ rebalance_wait_timeout }}"
+    _phase: registry_logins
   register: rebalance_result
   run_once: true
   delegate_to: "{{ live_manager_host }}"

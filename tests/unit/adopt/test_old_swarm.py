@@ -108,7 +108,9 @@ def test_start_first_with_a_port_in_host_mode_needs_a_free_node(run_module):
     swarm = Swarm(run_module)
     entry = {**HOST, "update_config": {"order": "start-first"}}
     assert not swarm.deploy(entry)["failed"]
-    assert "its port in host mode is free, and there is none" in swarm.deploy({**entry, "replicas": 2})["msg"]
+    assert not swarm.deploy({**entry, "replicas": 2})["failed"]
+    message = swarm.deploy({**entry, "replicas": 2, "env": {"MODE": "new"}})["msg"]
+    assert "no node has its host port" in message and "update_config.order: stop-first" in message
 
 
 def test_recover_names_a_port_that_does_not_answer():

@@ -93,10 +93,11 @@ def test_a_spec_without_the_pin_removes_it_only_on_request(swarm, change):
     assert write_service(pinned, loose, Verdict.JUDGED, may_unpin=True).body["TaskTemplate"]["Placement"] == {}
 
 
-def test_a_write_without_a_verdict_starts_no_task_on_data(swarm):
+def test_a_write_without_a_verdict_starts_no_task(swarm):
     current = service(swarm)
     spec = current["Spec"]
     assert write_service(current, spec | {"Labels": {"team": "shop"}}, Verdict.UNKNOWN).body["Labels"] == {"team": "shop"}
-    for change in ({"Mode": {"Replicated": {"Replicas": 2}}}, {"TaskTemplate": spec["TaskTemplate"] | {"ForceUpdate": 7}}):
-        with pytest.raises(SwarmError, match="without a check of their data"):
+    ports = {"EndpointSpec": {"Ports": [{"TargetPort": 5432}]}}
+    for change in ({"Mode": {"Replicated": {"Replicas": 2}}}, {"TaskTemplate": spec["TaskTemplate"] | {"ForceUpdate": 7}}, ports):
+        with pytest.raises(SwarmError, match="without the rule for new tasks"):
             write_service(current, spec | change, Verdict.UNKNOWN)

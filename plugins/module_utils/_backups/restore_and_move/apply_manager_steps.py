@@ -7,20 +7,26 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
 from ..._base.core.apply_module import run_reading
+from ..._base.core.errors import SwarmError
+from ..._base.core.item import Item
 from ..._base.core.reconcile import run
 from ..._base.core.table import Json
 from ..._base.core.work import Reconciliation
 from ..._base.engine import client
 from ..._cluster.nodes.read import list_nodes
-from ..._operations.maintenance.workload import read_services
+from ..._operations.maintenance.move import with_placement
+from ..._operations.maintenance.workload import Service, read_services
 from ..._services.jobs.read_running import read_running_jobs, wait_for_jobs
 from ..._services.jobs.running import Outage
+from ..._services.local_data.data_rule import with_order
+from ..._services.planner.new_tasks import NewTasks
 from ..._services.registries.registry import registry_options
+from ..._services.replacements.read import find_obstacles
 from ..._services.spec.model import is_job
 from ..restic.job import DRILL
 from ..restic.records import read_record
@@ -30,7 +36,8 @@ from .apply_service import ON_NEW_DATA, ON_OLD_DATA, STOPPED, ServiceWork, read_
 from .apply_temporary import ABSENT, LOADING, VOLUMES, TemporaryWork
 from .interrupted import find_interrupted
 from .location import locate
-from .model import LocationRequest
+from .model import MOVE, UNCHANGED, LocationRequest
+from .service import user_constraints
 
 
 def read_location(module: Any) -> Json:
@@ -47,10 +54,21 @@ def read_location(module: Any) -> Json:
     interrupted = find_interrupted(request, location, nodes, service, time.time())
     if interrupted:
         result["interrupted"] = asdict(interrupted)
+    elif service and request.purpose == MOVE and location.moves:
+        _check_new_tasks(engine, module.params, service, nodes, location.target.id)
     outage = Outage(services=[service.spec] if service else [])
     if request.purpose != DRILL and any(is_job(job) and outage.is_needed_by(job["Spec"]) for job in documents):
         result["job_lines"] = [job.line for job in read_running_jobs(engine, outage)]
     return result
+
+
+def _check_new_tasks(engine: client.Engine, params: Mapping[str, Any], service: Service, nodes: Sequence[Item], target: str) -> None:
+    """Raise SwarmError if the service could not start on the node with this ID."""
+    spec = with_order(with_placement(service.spec, Constraints=user_constraints(service.spec)), "stop-first")
+    request = NewTasks(f"service {service.name}", service.document, spec, without=[node.id for node in nodes if node.id != target])
+    problems = find_obstacles(engine, params, [request], nodes)
+    if problems:
+        raise SwarmError("\n".join(f"{problem} {UNCHANGED}." for problem in problems))
 
 
 def await_jobs(module: Any) -> Json:

@@ -45,10 +45,10 @@ class Wait:
 
 
 class Verdict(Enum):
-    """What the rule for data says about a write of a service."""
+    """What the rule for new tasks says about a write of a service."""
 
     UNKNOWN = "unknown"
-    """The rule has not seen it, so it must start no task on data."""
+    """The rule has not seen it, so it must start no task."""
     JUDGED = "judged"
     """The rule has seen it with all facts, and the plan has the problems. Only the rule gives this verdict."""
     KNOWN_SPEC = "known spec"

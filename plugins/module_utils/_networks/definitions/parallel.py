@@ -27,7 +27,7 @@ INGRESS = "ingress"
 def without_moving_options(
     items: Sequence[Item], existing: Mapping[str, Item], parallel: Mapping[str, str]
 ) -> tuple[tuple[Item, ...], list[str]]:
-    """Drop `networks`, `hosts` and `update_config` from the requested services on a parallel network, and warn about each.
+    """Drop the options that a replacement changes from the requested services on its network, and warn about each.
 
     `existing` are the services of the swarm by name. `parallel` has the name of the replaced network by the name of its parallel network.
     """
@@ -37,7 +37,9 @@ def without_moving_options(
         service = existing.get(item.name) if item.state == "present" else None
         names = [network["name"] for network in service.values["networks"]] if service else []
         replaced = next((parallel[name] for name in names if name in parallel), "")
-        protected = [option for option in item.values if option in ("networks", "hosts") or option.startswith("update_config.")]
+        # the bypass of the ingress network changes only the networks
+        changed = ("networks",) if replaced == INGRESS else ("networks", "hosts", "update_config")
+        protected = [option for option in item.values if option.partition(".")[0] in changed]
         if replaced and protected:
             item = replace(item, values={option: value for option, value in item.values.items() if option not in protected})
             shown = " and ".join(dict.fromkeys(option.partition(".")[0] for option in protected))

@@ -25,10 +25,11 @@ from ..._networks.definitions.model import NETWORK, Networks, is_allocated
 from ..._networks.definitions.pools import read_default_pools
 from ..._networks.definitions.read_host_addresses import with_own_host
 from ..._services.endpoints.port_change import for_all_tasks
+from ..._services.planner.new_tasks import NoRoom
 from ..._services.progress.service_progress import Progress, unfinished
+from ..._services.replacements.read import with_answer
 from ..._services.secrets.use import IN_PROGRESS
 from ..._services.spec.ports import show_ports
-from ..._services.volumes.read_pins import with_verdicts
 from ..._services.waiting.apply_canceled import SentUpdates
 from . import bypass
 from .model import INGRESS, Ingress, RequestedIngress
@@ -56,6 +57,7 @@ class IngressWork(ManagerWork[Ingress]):
         self._host_addresses = HostAddresses() if params["resume_only"] else addresses
         self._repair_nodes: list[str] = params["repair_nodes"]
         self._bypass = bypass.parse_request(NetworksContext.of(params).bypass, NetworksContext.of(params).stage, bool(module.check_mode))
+        self._params = params
         self._keeps_name = not params["name"]
         self._refreshed: set[str] = set()
         self._found = Ingress(None)
@@ -91,9 +93,26 @@ class IngressWork(ManagerWork[Ingress]):
         plan = plan_ingress(self.requested, found, self._host_addresses)
         if self._bypass:
             plan = bypass.with_bypass(self._bypass, plan, self._host_addresses)
-        ids = {step.call.service for step in plan.steps if isinstance(step.call, (PortUpdate, bypass.NetworkUpdate))}
-        updated = [(service.document, service.document["Spec"]) for service in found.all_services if service.id in ids]
-        return self.with_assumption(with_verdicts(self.engine, plan, updated))
+        return self.with_assumption(plan)
+
+    def examine(self, plan: Plan[Ingress]) -> Plan[Ingress]:
+        """Each stage asks for the new tasks of the later ones, too, and for the updates that an interrupted run has left."""
+        found = plan.before
+        whole = plan
+        if self._bypass:
+            all_stages = replace(self._bypass, stage=bypass.WHOLE)
+            whole = bypass.with_bypass(all_stages, plan_ingress(self.requested, found, self._host_addresses), self._host_addresses)
+        ids = {step.call.service for step in whole.steps if isinstance(step.call, (PortUpdate, bypass.NetworkUpdate))}
+        has_begun = bool(found.suspended or found.bypass.networks)
+        updating = {progress.name for progress in found.progress if has_begun and progress.updating in IN_PROGRESS}
+        services = [service.document for service in found.all_services if service.id in ids or service.name in updating]
+        plan = with_answer(self.engine, self._params, plan, [(service, service["Spec"]) for service in services], has_begun)
+        if not found.suspended:
+            return plan
+        # the ports of the other services must return
+        crowded = [problem for problem in plan.problems if isinstance(problem, NoRoom)]
+        problems = tuple(problem for problem in plan.problems if problem not in crowded)
+        return replace(plan, problems=problems, warnings=(*plan.warnings, *map(str, crowded)))
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, NodeRefresh):

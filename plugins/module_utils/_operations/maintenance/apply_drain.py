@@ -27,7 +27,7 @@ from .data import DRAIN, REMOVAL, changes_constraints, data_problems, hold_steps
 from .drain import newly_drained, stopped_services, with_moves
 from .hold import Hold, held_spec
 from .move import Move, interrupted, is_moving
-from .read_lost_builds import lost_builds
+from .read_obstacles import drain_obstacles
 from .read_storage import list_services
 from .workload import Service
 
@@ -112,7 +112,7 @@ class NodesWork(nodes.NodesWork):
         lasting = {node.id: DRAIN for node in newly_drained(plan, self.drained) if self._away[node.id] == DRAIN}
         if self._may_interrupt or not lasting:
             return plan
-        lost = lost_builds(self.engine, self._params, _nodes_at_drain(plan, lasting), self._services, [lasting])
+        lost = drain_obstacles(self.engine, self._params, _nodes_at_drain(plan, lasting), self._services, [lasting])
         return replace(plan, problems=(*plan.problems, *lost))
 
     def apply(self, step: Step) -> None:

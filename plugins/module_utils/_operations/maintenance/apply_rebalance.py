@@ -7,14 +7,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from ..._base.core.errors import EngineError
+from ..._base.core.errors import EngineError, NotReady
 from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Document
 from ..._cluster.membership.apply_manager import ManagerWork
-from ..._cluster.nodes.model import Nodes
+from ..._cluster.nodes.model import Nodes, node_name
 from ..._cluster.nodes.read import list_nodes
+from ..._services.planner.new_tasks import NewTasks
+from ..._services.replacements.read import find_obstacles
+from ..._services.spec.tasks import error_of, has_failed, is_running
 from ..._services.spec.traefik import traefik_gap
 from .apply_move import apply_move, list_moving
 from .move import interrupted
@@ -29,6 +33,7 @@ class RebalanceWork(ManagerWork[Nodes]):
     def __init__(self, module: Any) -> None:
         super().__init__(module, "rebalance")
         self._require_healthcheck = bool(module.params["require_healthcheck"])
+        self._params = module.params
         self._storage = module.params["storage"]
         self._services: Sequence[Service] = ()
         self._moving: Sequence[Document] = ()
@@ -68,9 +73,24 @@ class RebalanceWork(ManagerWork[Nodes]):
         self._summary = summary or ["The tasks are spread evenly."]
         return Plan(found, found, steps)
 
+    def examine(self, plan: Plan[Nodes]) -> Plan[Nodes]:
+        moved = {step.call.service_id for step in plan.steps if step.call.count}
+        services = [service for service in self._services if service.id in moved]
+        requests = [NewTasks(f"service {service.name}", service.document, service.spec, is_scheduled=True) for service in services]
+        return replace(plan, problems=find_obstacles(self.engine, self._params, requests, plan.before))
+
     def apply(self, step: Step) -> None:
+        """Raises NotReady if a node has got no task because the new ones failed there. Docker then starts them on any other node."""
         self._applied = True
+        query = {"filters": {"service": [step.call.service_id]}}
+        known = {task["ID"] for task in self.engine.get("/tasks", query) or ()}
         apply_move(self.engine, step.call, self.deadline)
+        new = [task for task in self.engine.get("/tasks", query) or () if task["ID"] not in known]
+        reached = {task.get("NodeID") for task in new if is_running(task)}
+        failed = [task for task in new if has_failed(task) and task.get("NodeID") not in reached]
+        if failed:
+            error = error_of(failed[-1], {node.id: node_name(node) for node in list_nodes(self.engine)})
+            raise NotReady(f"{step.item}: its new task failed on a node that should get it ({error}). Correct this, and run again.")
 
     def show(self, state: Nodes) -> Mapping[str, Any]:
         return {}

@@ -18,10 +18,11 @@ from ..._cluster.nodes.model import Nodes, hostname, node_name, ready
 from ..._cluster.nodes.plan import UpdateNode
 from ..._services.spec.auto_pin import pin_of
 from ..._services.spec.local_data import DISPOSABLE_LABEL
+from ..._services.spec.room import Scheduler
 from ..._services.spec.traefik import traefik_gap
 from .data import REMOVAL, RESTART, RETURNING, Away, needed_hold
 from .move import SECOND, Move
-from .workload import Scheduler, Service
+from .workload import Service
 
 DEFAULT_GRACE, LEAVING_SECONDS = 10, 2
 """Docker takes a task out of the load balancers, waits 2 s, and then gives it its grace period (moby: controller.Shutdown)."""

@@ -34,7 +34,7 @@ from .baseline import (
 from .data import REMOVAL, RESTART, data_problems
 from .drain import downtimes
 from .incomplete import incomplete
-from .read_lost_builds import lost_builds
+from .read_obstacles import drain_obstacles
 from .read_storage import list_services
 from .send_traffic import working
 from .workload import Service
@@ -57,7 +57,7 @@ def read_impact(module: Any) -> Mapping[str, Any]:
         remaining["remaining"] = show_service_baselines(remaining_baselines(nodes, _steady(engine, services), ids))
     lines = downtimes(nodes, services, batches, params["away"], params["undrained"])
     drains = [dict.fromkeys(batch, params["away"]) for batch in batches if set(batch).isdisjoint(params["undrained"])]
-    lost = lost_builds(engine, params, nodes, services, drains)
+    lost = drain_obstacles(engine, params, nodes, services, drains)
     if params["allow_interruption"]:
         lines += [about(problem.item, f"{problem.reason}.") for problem in lost]
     else:

@@ -12,8 +12,9 @@ from collections.abc import Callable, Collection, Sequence
 from ..._base.core.item import Item
 from ..._base.core.plan import Step
 from ..._cluster.nodes.model import node_name
+from ..._services.spec.room import Scheduler
 from .drain import move_step
-from .workload import Scheduler, Service
+from .workload import Service
 
 Test = Callable[[Scheduler, Service, str, str], bool]
 

@@ -16,7 +16,7 @@ from ..._base.core.context import NetworksContext
 from ..._base.core.errors import EngineError, InvalidOption, NotReady, OutOfSequence, at
 from ..._base.core.item import Item, parse_items
 from ..._base.core.lock_holder import Holder, Lock
-from ..._base.core.plan import Plan, Step, Verdict
+from ..._base.core.plan import Plan, Step
 from ..._base.core.table import Json, check_api, show
 from ..._base.core.waiting import look_until
 from ..._base.engine.client import Engine
@@ -30,20 +30,19 @@ from ..._networks.definitions.parallel import parallel_networks
 from ..._networks.definitions.problems import MIN_WINDOWS_VNI
 from ..._networks.definitions.read import list_local_networks, list_networks, major_version
 from ..._networks.definitions.read_host_addresses import with_own_host
-from ..._services.images.read_lost_builds import with_lost_builds
 from ..._services.jobs.read_running import read_idle_job, wait_for_jobs
 from ..._services.jobs.running import Outage
+from ..._services.replacements.read import with_answer
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.writes import write_service
-from ..._services.volumes.read_pins import with_verdicts
 from ..._services.waiting.apply_canceled import SentUpdates
 from .connectivity_test import ConnectivityTest
 from .containers import ContainerMove
-from .model import Removals, UsedNetworks, without_removed_jobs
+from .model import NetworkService, Removals, UsedNetworks, without_removed_jobs
 from .plan import find_replacements, plan_networks
 from .problems import with_its_order
 from .read import PluginCheck, read_network_service, read_used_networks
-from .service import ServiceMove, is_possible, moved_spec, service_addresses
+from .service import ServiceMove, is_possible, moved_spec, saved_order, service_addresses
 from .waits import UPDATED, describe_wait, is_settled
 
 READS_BEFORE_JOURNAL = 5
@@ -66,6 +65,7 @@ class NetworksWork(ManagerWork[Networks]):
         self.requested = RequestedNetworks(items, module.params["exclusive"], scope, services, frozenset(context.declared), others)
         self._configs: set[str] = set()
         self.used = UsedNetworks()
+        self._moved: Sequence[NetworkService] = ()
         self._may_interrupt = bool(module.params["allow_interruption"])
         self._fixed: Sequence[str] = context.site.get("fixed_addresses", ())
         self._removals = Removals(**context.removals)
@@ -125,10 +125,10 @@ class NetworksWork(ManagerWork[Networks]):
         if isinstance(found, UsedNetworks):
             found, removals = without_removed_jobs(found, self._removals)
         plan = self._plugins.added_to(plan_networks(self.requested, found, self._host_addresses))
-        moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
-        has_begun = bool(parallel_networks(found))
-        updated = [with_its_order(self.used.services[name]) for name in sorted(moved)]
-        plan = with_verdicts(self.engine, replace(plan, steps=(*removals, *plan.steps)), updated, urgent=has_begun)
+        # the steps of a service also include the wait for an update that an interrupted run has left
+        items = {step.item for step in plan.steps if step.awaits.startswith(UPDATED) or isinstance(step.call, ServiceMove)}
+        self._moved = [service for name, service in self.used.services.items() if f"service {name}" in items]
+        plan = replace(plan, steps=(*removals, *plan.steps))
         # only a replacement with a parallel network leaves enough in the swarm for the next run to continue
         self.uninterruptible = not any(isinstance(step.call, (ServiceMove, ContainerMove)) for step in plan.steps)
         if not self._checking:
@@ -140,12 +140,14 @@ class NetworksWork(ManagerWork[Networks]):
         return self.with_assumption(plan)
 
     def examine(self, plan: Plan[Networks]) -> Plan[Networks]:
-        # a replacement that has begun must be able to end
-        if parallel_networks(plan.before):
-            return plan
-        moved = {step.call.service for step in plan.steps if isinstance(step.call, ServiceMove) and step.impact}
-        updated = [self.used.services[name].document for name in sorted(moved)]
-        return with_lost_builds(self.engine, self._params, self.here, plan, updated)
+        # an earlier run has chosen start-first for these, when they had room
+        own_orders = {
+            service.progress.name: {"update_config": {"order": "stop-first"}}
+            for service in self._moved
+            if saved_order(service.spec) == "stop-first"
+        }
+        updates = map(with_its_order, self._moved)
+        return with_answer(self.engine, self._params, plan, updates, bool(parallel_networks(plan.before)), own_orders)
 
     def apply(self, step: Step) -> None:
         if isinstance(step.call, ServiceMove):
@@ -267,7 +269,5 @@ def move_service(engine: Engine, step: Step, move: ServiceMove, current: UsedNet
         raise OutOfSequence(str(move), 409, f"the networks of service {move.service} have changed")
     hosts = service_addresses(documents, ids[move.known_on], move.known) if move.known else ()
     spec = moved_spec(document, move, ids, hosts)
-    # the rule for data sees only the steps with an impact. A global service without a node gets no task
-    verdict = step.verdict if step.impact else Verdict.KNOWN_SPEC
-    apply_call(engine, replace(step, call=write_service(document, spec, verdict)))
+    apply_call(engine, replace(step, call=write_service(document, spec, step.verdict)))
     return spec

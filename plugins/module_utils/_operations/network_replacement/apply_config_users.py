@@ -24,7 +24,7 @@ from ..._services.local_data.data_change import suitable_nodes
 from ..._services.local_data.data_rule import with_order
 from ..._services.progress.convergence import progress
 from ..._services.progress.service_progress import Progress
-from ..._services.volumes.read_pins import with_verdicts
+from ..._services.replacements.read import with_answer
 from .config_users import Config, ConfigUsers, name_of, plan_start, plan_stop
 from .model import Removals
 
@@ -36,6 +36,7 @@ class ConfigUsersWork(ManagerWork[ConfigUsers]):
         super().__init__(module, "networks")
         self._configs = [Config(**entry) for entry in module.params["configs"]]
         self._removals = Removals(module.params["absent_services"], module.params["absent_stacks"])
+        self._params = module.params
         self._starts = module.params["step"] == "start"
         self._failing = set(module.params["failing"])
         self._changed: set[str] = set()
@@ -56,10 +57,13 @@ class ConfigUsersWork(ManagerWork[ConfigUsers]):
     def plan(self, found: ConfigUsers) -> Plan[ConfigUsers]:
         if self._starts:
             return plan_start(self._configs, self._removals, found, self._checking)
-        plan = plan_stop(self._configs, self._removals, found)
-        names = {step.name for step in plan.steps}
-        returning = [service for service in found.services if name_of(service) in names and not self._removals.includes(service)]
-        return with_verdicts(self.engine, plan, [(service, with_order(service["Spec"], "stop-first")) for service in returning])
+        return plan_stop(self._configs, self._removals, found)
+
+    def examine(self, plan: Plan[ConfigUsers]) -> Plan[ConfigUsers]:
+        names = set() if self._starts else {step.name for step in plan.steps}
+        returning = [service for service in plan.before.services if name_of(service) in names and not self._removals.includes(service)]
+        updates = [(service, with_order(service["Spec"], "stop-first")) for service in returning]
+        return with_answer(self.engine, self._params, plan, updates)
 
     def apply(self, step: Step) -> None:
         super().apply(step)

@@ -39,10 +39,16 @@ class NetworkService:
     """The nodes on which its tasks have an address."""
     has_fixed_address: bool = False
     """Whether it is on a network on which each node assigns the same address."""
+    lacks_room: bool = False
+    """Whether no node could take a new task before an old one stops."""
+
+    @property
+    def keeps_order(self) -> bool:
+        return self.has_fixed_address or self.lacks_room
 
     @property
     def stops_first(self) -> bool:
-        return stops_first(self.spec, self.has_fixed_address)
+        return stops_first(self.spec, self.keeps_order)
 
     @property
     def spec(self) -> Mapping[str, Any]:

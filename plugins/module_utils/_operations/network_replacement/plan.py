@@ -196,7 +196,7 @@ def _service_networks(service: NetworkService, replacement: Replacement) -> Serv
         on_parallel=replacement.parallel is not None and replacement.parallel.id in targets,
         known=names_in_hosts(spec),
         settings_saved=has_saved_settings(spec),
-        suitable=update_settings_for_move(spec, service.has_fixed_address) is None,
+        suitable=update_settings_for_move(spec, service.keeps_order) is None,
         vip=(spec.get("EndpointSpec") or {}).get("Mode") != "dnsrr",
         has_aliases=any(attachment.get("Aliases") for attachment in networks_of(spec) if attachment["Target"] in replacement.ids),
     )
@@ -334,7 +334,7 @@ def _step(stage: Stage, action: Action, replacement: Replacement, parallel: Item
 def _update_step(stage: Stage, action: Action, service: NetworkService, network: str, parallel: str) -> Step:
     name, identity, item = action.service, str(service.document["ID"]), f"service {action.service}"
     to_parallel = stage.network == OLD
-    unmoved = ServiceMove(name, identity, has_fixed_address=service.has_fixed_address)
+    unmoved = ServiceMove(name, identity, keeps_order=service.keeps_order)
     if action.kind == SWITCH:
         move = replace(unmoved, joins=parallel, other=network, leaves=network)
         return Step("update", item, f"update {item}: move from network {network} to {parallel}", move, _impact(service))

@@ -18,12 +18,12 @@ from ..._networks.definitions.address_plan import DRAIN_FIRST, HostAddresses, ov
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
 from ..._networks.definitions.problems import USE_INGRESS_MODULE, replace_option, vni_problems, windows_problems
 from ..._services.local_data.data_change import publishes_host_port
-from ..._services.local_data.data_rule import must_stop_first, with_order
+from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.model import is_job
 from ..._services.spec.schedule import schedule_of
 from ..._services.spec.traefik import traefik_gap
 from .model import NetworkService, Replacement, UsedNetworks
-from .service import exclusive_data
+from .service import exclusive_data, update_settings_for_move
 from .stages import NEW, OLD, Stage
 
 
@@ -122,6 +122,8 @@ def lost_requests(stage: Stage, current: UsedNetworks) -> Iterator[str]:
             yield f"the port of {service.name} in host mode closes for each new task" + ", and can move to other nodes" * can_move
         if found.has_fixed_address:
             yield f"{service.name} has a fixed address, so its old task stops first"
+        elif found.lacks_room and not publishes_host_port(spec):
+            yield f"no node has room for one more task of {service.name}, so each old task stops first"
         if data := exclusive_data(spec):
             fix = "" if must_stop_first(spec) else ", unless you set `update_config.order: start-first`"
             yield f"{service.name} writes to {data}, so each old task stops first{fix}"
@@ -131,4 +133,5 @@ def lost_requests(stage: Stage, current: UsedNetworks) -> Iterator[str]:
 
 def with_its_order(service: NetworkService) -> tuple[Document, Document]:
     """Return a service, and its spec with the order that it has during the move."""
-    return service.document, with_order(service.spec, "stop-first" if service.stops_first else "start-first")
+    settings = update_settings_for_move(service.spec, service.keeps_order)
+    return service.document, service.spec if settings is None else {**service.spec, "UpdateConfig": settings}

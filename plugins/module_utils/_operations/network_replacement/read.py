@@ -23,7 +23,10 @@ from ..._networks.definitions.capacity import has_address
 from ..._networks.definitions.model import Networks, RequestedNetworks
 from ..._networks.definitions.read_containers import show_attachments
 from ..._networks.definitions.traits import networks_of
+from ..._services.local_data.data_rule import with_order
+from ..._services.planner.new_tasks import Facts, NewTasks, find_no_room
 from ..._services.progress.convergence import progress, tasks_on_paused_nodes
+from ..._services.replacements.read import read_running
 from ..._services.spec.schedule import between_runs, schedule_of
 from .capacity import lacks_addresses
 from .model import NetworkService, Replacement, UsedNetworks, with_services
@@ -34,7 +37,7 @@ REPORTED_WITHIN = 25.0
 
 
 def read_used_networks(engine: Engine, current: Networks, replacements: Sequence[Replacement], fixed: Collection[str]) -> UsedNetworks:
-    """Return the networks with the services on those that are recreated. Makes four more calls, whatever the number of networks.
+    """Return the networks with the services on those that are recreated. The number of calls does not grow with the networks.
 
     On the `fixed` networks, each node assigns the same address.
     """
@@ -48,10 +51,19 @@ def read_used_networks(engine: Engine, current: Networks, replacements: Sequence
     for name, service in services.items():
         if any(attachment["Target"] in fixed_ids for attachment in networks_of(service.spec)):
             services[name] = replace(service, has_fixed_address=True)
+    for name in _lacking_room(engine, documents, tuple(nodes.values())):
+        services[name] = replace(services[name], lacks_room=True)
     active = sum(takes_tasks(node) for node in nodes.values())
     return with_services(
         current, services=services, nodes=active, all_nodes=tuple(nodes.values()), all_services=listed, attachments=show_attachments(engine)
     )
+
+
+def _lacking_room(engine: Engine, services: Sequence[Document], nodes: Sequence[Item]) -> list[str]:
+    """Return the names of the services whose update would never end with start-first."""
+    requests = [NewTasks("", service, with_order(service["Spec"], "start-first")) for service in services]
+    facts = Facts(nodes, read_running(engine, requests, nodes))
+    return [request.name for request in requests if find_no_room(request, facts)]
 
 
 def read_network_service(engine: Engine, current: UsedNetworks, name: str) -> UsedNetworks:

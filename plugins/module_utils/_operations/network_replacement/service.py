@@ -44,7 +44,8 @@ class ServiceMove:
     known: frozenset[str] = frozenset()
     known_on: str = ""
     restores_settings: bool = False
-    has_fixed_address: bool = False
+    keeps_order: bool = False
+    """Whether a new task needs the address or the room of an old one."""
 
     @property
     def switches(self) -> bool:
@@ -85,7 +86,7 @@ def _added_by_move(entry: str) -> bool:
     return entry.split()[2:] == [HOSTS_MARK]
 
 
-def update_settings_for_move(spec: Mapping[str, Any], has_fixed_address: bool) -> Json | None:
+def update_settings_for_move(spec: Mapping[str, Any], keeps_order: bool) -> Json | None:
     """Return the UpdateConfig during the move: start-first, and no further tasks after a failure.
 
     None if the service's own one is suitable.
@@ -98,7 +99,7 @@ def update_settings_for_move(spec: Mapping[str, Any], has_fixed_address: bool) -
     settings: Json = dict(DEFAULT_UPDATE if own is None else own)
     if must_stop_first(spec):
         settings["Order"] = "stop-first"
-    elif not stops_first(spec, has_fixed_address):
+    elif not stops_first(spec, keeps_order):
         settings["Order"] = "start-first"
     if settings.get("FailureAction") == "continue":
         settings["FailureAction"] = "pause"
@@ -110,9 +111,9 @@ def update_settings_for_move(spec: Mapping[str, Any], has_fixed_address: bool) -
     return settings
 
 
-def stops_first(spec: Mapping[str, Any], has_fixed_address: bool) -> bool:
-    """Return whether an old task must stop before the new one starts: both would have one address, one port of a host, or the same data."""
-    return has_fixed_address or publishes_host_port(spec) or bool(exclusive_data(spec))
+def stops_first(spec: Mapping[str, Any], keeps_order: bool) -> bool:
+    """Return whether an old task must stop before the new one starts: both would need one address, one place or the same data."""
+    return keeps_order or publishes_host_port(spec) or bool(exclusive_data(spec))
 
 
 def exclusive_data(spec: Mapping[str, Any]) -> str:
@@ -127,6 +128,15 @@ def exclusive_data(spec: Mapping[str, Any]) -> str:
 def has_saved_settings(spec: Mapping[str, Any]) -> bool:
     """Return whether the label of a service holds its own update settings."""
     return SETTINGS_LABEL in (spec.get("Labels") or {})
+
+
+def saved_order(spec: Mapping[str, Any]) -> str:
+    """Return the service's own update order while its label holds it, and "" otherwise."""
+    if not has_saved_settings(spec):
+        return ""
+    restored: Json = copy.deepcopy(dict(spec))
+    _restore_settings(restored)
+    return str((restored.get("UpdateConfig") or {}).get("Order") or "stop-first")
 
 
 def is_possible(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str, str]) -> bool:
@@ -155,7 +165,7 @@ def moved_spec(document: Mapping[str, Any], move: ServiceMove, ids: Mapping[str,
     if move.leaves:
         networks[:] = [attachment for attachment in networks if attachment["Target"] != ids[move.leaves]]
     _write_hosts(spec, hosts)
-    _save_settings(spec, move.has_fixed_address)
+    _save_settings(spec, move.keeps_order)
     return spec
 
 
@@ -170,8 +180,8 @@ def _write_hosts(spec: Json, added: Iterable[tuple[str, str]]) -> None:
         del spec["TaskTemplate"]["ContainerSpec"]["Hosts"]
 
 
-def _save_settings(spec: Json, has_fixed_address: bool) -> None:
-    settings = update_settings_for_move(spec, has_fixed_address)
+def _save_settings(spec: Json, keeps_order: bool) -> None:
+    settings = update_settings_for_move(spec, keeps_order)
     if settings is not None:
         spec.setdefault("Labels", {}).setdefault(SETTINGS_LABEL, write_json("update-config", spec.get("UpdateConfig") or {}))
         spec["UpdateConfig"] = settings

@@ -17,6 +17,7 @@ from ..local_data.data_steps import DataFacts
 from ..registries.logins import Logins
 from ..secrets.model import Named
 from ..secrets.use import IN_PROGRESS
+from ..spec.room import Workload
 from ..spec.schedule import has_running_run
 from ..spec.scheduling import depends_on_nodes
 from .exclusive import Reach
@@ -56,6 +57,8 @@ class Services:
     """Who defines each service that has no label for it, by its ID. None if the run has not read the records."""
     worked: Mapping[str, Document | None] = field(default_factory=dict)
     """For each requested service whose current release has not worked, the spec of the last one that has. None if there is none."""
+    running: Sequence[Workload] = ()
+    """The requested services that can lack room for a new task, and the others that take room."""
 
     @property
     def names(self) -> Mapping[str, Collection[str]]:

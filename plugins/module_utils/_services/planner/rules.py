@@ -20,6 +20,7 @@ from ..endpoints.mesh_limits import with_impacts
 from ..local_data.data_steps import judge_first_starts, judge_steps
 from ..local_data.pinning import declaration_problems
 from ..local_data.repeats import is_repeat
+from ..local_data.risks import DataReport
 from ..secrets.model import sops_problems
 from ..spec.capabilities import capability_problems
 from ..spec.dead_ports import dead_alias_problems, dead_port_problems, has_route_by_port
@@ -27,12 +28,13 @@ from ..spec.labels import label_problems
 from ..spec.model import is_job
 from ..spec.nameservers import hidden_nameservers
 from ..spec.node_size import check_sizes
-from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_room, check_windows, task_count
+from ..spec.scheduling import Candidates, check_host_network, check_new_constraints, check_placement, check_windows, task_count
 from ..spec.taken_names import taken_names
 from ..spec.traefik import traefik_impact, unreachable_by_traefik
 from ..spec.volume_names import check_volume_names
 from .draft import Draft
 from .model import RequestedServices, Services
+from .new_tasks import Answer, Facts, NewTasks, NoRoom, judge_new_tasks
 from .problems import missing_ingress, monitor_problems, option_conflicts, ports_of_several_services
 from .returns import is_return
 
@@ -61,7 +63,7 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
             draft.problems += monitor_problems(entries[step.name], requested.wait_timeout, requested.timeout_name)
     of_changes = judge_steps(present, [*draft.removals, *steps], by_name, found.nodes, found.data, requested.logins, requested.rolls_back)
     of_first_starts = judge_first_starts(steps, {**requested.former, **by_name}, found.nodes, found.data.backups)
-    draft.note(of_changes.problems, of_changes.warnings)
+    answer = _judge_new_tasks(draft, entries, requested, found, of_changes)
     draft.pins.faults += of_changes.faults
     draft.note(of_first_starts.problems, of_first_starts.warnings)
     changed = [item for item in present if item.name in draft.changed]
@@ -77,8 +79,32 @@ def check_services(draft: Draft, present: Sequence[Item], requested: RequestedSe
         draft.problems += check_new_constraints(changed, by_name, draft.after, Candidates(found.nodes))
     if found.nodes:
         _check_capacity(draft, present, found, requested.planned_encryption, frozenset(draft.changed - repeated))
-    draft.updates = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.updates]
-    draft.creations = [_with_impacts(of_changes.given_to(step), by_name.get(step.name), traits) for step in draft.creations]
+    draft.updates = [_with_impacts(answer.given_to(step), by_name.get(step.name), traits) for step in draft.updates]
+    draft.creations = [_with_impacts(answer.given_to(step), by_name.get(step.name), traits) for step in draft.creations]
+
+
+def _judge_new_tasks(draft: Draft, entries: Mapping[str, Item], requested: RequestedServices, found: Services, data: DataReport) -> Answer:
+    """Add the problems of the new tasks. A rollback is tried also if some of them find no room."""
+    specs = {step.name: step.call.body for step in draft.updates}
+    replacing = [step.name for step in draft.updates if step.replaces_tasks]
+    current = {item.name: item.document for item in found.items}
+    requests = [NewTasks(entries[name].where, current[name], specs[name]) for name in replacing]
+    leaving = {step.name for step in draft.removals}
+    answer = judge_new_tasks(requests, Facts(found.nodes, found.running, data, changing=_resized(found, specs) | leaving))
+    for problem in answer.problems:
+        if requested.rolls_back and isinstance(problem, NoRoom) and not problem.stop_first_helps:
+            draft.warnings.append(str(problem))
+        else:
+            draft.problems.append(problem)
+    draft.warnings += data.warnings
+    return answer
+
+
+def _resized(found: Services, specs: Mapping[str, Document]) -> set[str]:
+    """Return the services whose update can make room for others."""
+    paths = (("Mode",), ("EndpointSpec",), ("TaskTemplate", "Resources"), ("TaskTemplate", "Placement"))
+    updated = [service for service in found.running if service.name in specs]
+    return {service.name for service in updated if any(dig(service.spec, path) != dig(specs[service.name], path) for path in paths)}
 
 
 def service_faults(after: Mapping[str, Item], requested: RequestedServices) -> tuple[Problem, ...]:
@@ -177,8 +203,6 @@ def _check_capacity(draft: Draft, present: Sequence[Item], found: Services, plan
     encrypted = {name for name in (*found.encrypted, *planned) if planned.get(name, True)}
     draft.note(*check_windows(present, draft.after, candidates, encrypted, found.ingress))
     draft.note(*check_placement(present, changed, draft.after, found.nodes))
-    replaced = {step.name for step in draft.updates if step.replaces_tasks}
-    draft.note(*check_room([item for item in present if item.name in replaced], draft.after, candidates))
     draft.note(*check_capacity(draft.after.values(), tasks, found.spaces, len(active), changed, candidates.active_ids))
 
 

@@ -17,6 +17,7 @@ from ..releases.read_history import Records
 from ..secrets.digest import SALT_BYTES
 from ..spec.model import forced_updates
 from .apply_stops import with_starts
+from .read_room import read_running, with_room_in_incident
 from .work import Rollout
 
 
@@ -51,6 +52,8 @@ def read_swarm(run: Rollout) -> Services:
     if not (run.watch and run.watch.applied):
         services = replace(services, stale=run.listed.stale(defined, run.announced))
     run.state.forced.update(run.images.forced_by_builds(run.requested, services))
+    services = replace(services, running=read_running(run, services))
+    run.requested = with_room_in_incident(run, services)
     run.requested = _with_builds(run, services)
     services = run.images.with_configs(services)
     # a run without steps plans again during its wait

@@ -20,10 +20,10 @@ from ..._base.engine import client
 from ..._base.engine.client import Engine
 from ..._base.engine.plain import Question
 from ..._cluster.membership.apply_manager import ManagerWork, apply_call
-from ..images.read_lost_builds import with_lost_builds
 from ..planner.old_objects import ContentRemoval
 from ..progress.read import ServiceList
 from ..progress.service_progress import Progress, unfinished
+from ..replacements.read import with_answer
 from ..secrets.digest import SALT_BYTES
 from ..secrets.model import (
     DIGEST_LABEL,
@@ -42,7 +42,6 @@ from ..secrets.use import IN_PROGRESS, previous_users, with_successors
 from ..spec.model import is_job
 from ..spec.schedule import has_running_run
 from ..spec.writes import write_service
-from ..volumes.read_pins import with_verdicts
 from ..waiting.apply_canceled import SentUpdates
 from .model import UPDATED, Contents, Move, RequestedContents
 from .plan import plan_contents
@@ -122,15 +121,12 @@ class ContentsWork(ManagerWork[Contents]):
             current = generations(found.items)
             newer_than = {name: generation(current[name][-1]) if name in current else 0 for name in self._forced}
             self.requested, self._forced = replace(self.requested, newer_than=newer_than), frozenset()
-        plan = plan_contents(self.family, self.requested, found)
-        moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
-        updated = [(old, new["Spec"]) for old, new in zip(found.services, plan.after.services) if old["ID"] in moved]
-        return self.with_assumption(with_verdicts(self.engine, plan, updated))
+        return self.with_assumption(plan_contents(self.family, self.requested, found))
 
     def examine(self, plan: Plan[Contents]) -> Plan[Contents]:
         moved = {step.call.id for step in plan.steps if isinstance(step.call, Move)}
-        updated = [service for service in plan.before.services if service["ID"] in moved]
-        return with_lost_builds(self.engine, self._params, self.here, plan, updated)
+        updates = [(old, new["Spec"]) for old, new in zip(plan.before.services, plan.after.services) if old["ID"] in moved]
+        return with_answer(self.engine, self._params, plan, updates)
 
     def apply(self, step: Step) -> None:
         """Apply a step. Raises EngineError."""

@@ -15,7 +15,6 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Problem
 from ..._base.core.wording import list_names
 from ..._cluster.nodes.model import WINDOWS, node_name, platform, takes_tasks
-from .check import needs_free_port
 from .model import JOBS
 from .placement import has_platform, hostname_hint, matching_nodes
 from .ports import ranges
@@ -25,10 +24,13 @@ DECIDING_FOR_WINDOWS = ("networks", "publish", "placement.constraints", "placeme
 
 def depends_on_nodes(values: Mapping[str, Any]) -> bool:
     """Return whether the options of a service limit the nodes on which its tasks can run."""
+    return bool(values.get("placement.constraints") or values.get("placement.platforms")) or needs_room(values)
+
+
+def needs_room(values: Mapping[str, Any]) -> bool:
+    """Return whether other tasks on a node can keep a task with these options off it."""
     return bool(
-        values.get("placement.constraints")
-        or values.get("placement.platforms")
-        or values.get("placement.replicas_max_per_node")
+        values.get("placement.replicas_max_per_node")
         or values.get("reservations.memory")
         or values.get("reservations.cpus")
         or any(port.mode == "host" and port.published for port in values.get("publish") or ())
@@ -47,15 +49,6 @@ def check_placement(
     texts = [_constraint_warning(item, after[item.name], candidates) for item in present]
     warnings = [text for text in texts if text]
     problems: list[Problem] = []
-    for item in present:
-        if item.name in changed and _has_no_free_port(after[item.name].values, candidates):
-            reason = "with start-first, a new task needs a node on which its port in host mode is free, and there is none"
-            problem = Problem(item.where, reason, "lower replicas, or set `update_config.order: stop-first`")
-            # an entry can change something else of a service that others created like this
-            if "update_config.order" in item.values:
-                problems.append(problem)
-            else:
-                warnings.append(str(problem))
     limits = [limit for item in present for limit in _replica_limits(after[item.name], item.where, candidates)]
     for limit in [*limits, *_port_limits(present, after, candidates)]:
         if limit.tasks > limit.capacity and limit.services & changed:
@@ -90,13 +83,6 @@ def check_new_constraints(
             reason = f"{_why_no_node(new, candidates.nodes)}, so no new task would replace the one that the update stops"
             problems.append(Problem(item.where, reason, "correct the placement, or prepare such a node first"))
     return problems
-
-
-def _has_no_free_port(values: Mapping[str, Any], candidates: Candidates) -> bool:
-    """Return whether an update with start-first would wait forever, since each node has a task with a port in host mode."""
-    if values["mode"] != "replicated" or not needs_free_port(values):
-        return False
-    return int(values["replicas"] or 0) >= len(candidates.active(values)) > 0
 
 
 def _nodes_with_other_platform(values: Mapping[str, Any], candidates: Candidates) -> list[str]:
@@ -168,23 +154,6 @@ def _why_no_node(values: Mapping[str, Any], nodes: Sequence[Item]) -> str:
     if constraints:
         return "no node meets all constraints: " + ", ".join(constraints)
     return "no node has one of the platforms"
-
-
-def check_room(replaced: Sequence[Item], after: Mapping[str, Item], candidates: Candidates) -> tuple[list[Problem], list[str]]:
-    """Refuse updates with start-first for which replicas_max_per_node leaves no room. An entry without the order gets a warning."""
-    problems, warnings = [], []
-    for item in replaced:
-        values = after[item.name].values
-        maximum = int(values.get("placement.replicas_max_per_node") or 0)
-        is_full = values["mode"] == "replicated" and int(values["replicas"] or 0) >= maximum * len(candidates.active(values)) > 0
-        if is_full and values.get("update_config.order") == "start-first":
-            reason = f"with placement.replicas_max_per_node {maximum}, no node has room for a new task before an old one stops"
-            problem = Problem(item.where, reason, "lower replicas, or set `update_config.order: stop-first`")
-            if "update_config.order" in item.values:
-                problems.append(problem)
-            else:
-                warnings.append(str(problem))
-    return problems, warnings
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Builds each call that creates or updates a service, so that no operation can forget its data, its pin or the spec for its rollback.
+"""Builds each call that creates or updates a service, so that no operation can forget the rule for new tasks, the pin or the rollback.
 
 The timers of jobs run a copy of this file, so it imports no option table.
 """
@@ -16,7 +16,7 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.plan import Call, Verdict
 from ..._base.core.table import Document, dig
 from .auto_pin import has_auto_pin, pin_of, with_auto_pin, with_pin_of
-from .local_data import is_pinned, written_data
+from .local_data import is_pinned
 
 Kind = TypeVar("Kind", bound="ServiceWrite")
 PLACEMENT = ("TaskTemplate", "Placement")
@@ -47,8 +47,10 @@ def write_service(
     The pin stays, also if the spec lacks it. Only a plan that has applied the rule for data `may_unpin`.
     With `to_previous`, Docker ignores the spec and rolls the service back. Raises SwarmError if the write needs a `verdict`, and has none.
     """
-    if verdict is Verdict.UNKNOWN and _starts_tasks_on_data(service["Spec"] if service else {}, spec):
-        raise SwarmError(f"service {spec['Name']}: this step would start tasks without a check of their data. Please report this as a bug.")
+    if verdict is Verdict.UNKNOWN and _starts_tasks(service["Spec"] if service else {}, spec):
+        raise SwarmError(
+            f"service {spec['Name']}: this step would start tasks without the rule for new tasks. Please report this as a bug."
+        )
     if service is None:
         return ServiceWrite("POST", "/services/create", body=_kept_at(home, spec), verdict=verdict)
     current = service["Spec"]
@@ -65,15 +67,16 @@ def write_service(
     return ServiceWrite("POST", f"/services/{service['ID']}/update", query, spec, verdict=verdict, home=home)
 
 
-def _starts_tasks_on_data(current: Document, spec: Document) -> bool:
-    """Return whether a service with data gets more tasks, or other ones. The rule does not apply to jobs."""
-    if not {"Replicated", "Global"}.intersection(spec.get("Mode") or ()) or not (written_data(current) or written_data(spec)):
+def _starts_tasks(current: Document, spec: Document) -> bool:
+    """Return whether a service gets more tasks, or other ones. The rule does not apply to jobs."""
+    if not {"Replicated", "Global"}.intersection(spec.get("Mode") or ()):
         return False
     before, after = (dig(each, ("Mode", "Replicated", "Replicas")) for each in (current, spec))
     if after == 0:
         return False
     old_template, new_template = ({**each.get("TaskTemplate", {}), "Placement": None} for each in (current, spec))
-    return old_template != new_template or (after or 0) > (before or 0)
+    old_ports, new_ports = (dig(each, ("EndpointSpec", "Ports")) or [] for each in (current, spec))
+    return old_template != new_template or old_ports != new_ports or (after or 0) > (before or 0)
 
 
 def _kept_at(home: str, spec: Document) -> Document:

@@ -58,9 +58,7 @@ def with_verdicts(engine: Engine, plan: Plan[State], updates: Iterable[tuple[Doc
     problems = (*plan.problems, *pins.problems, *judge(*changes, urgent=urgent).problems)
     if problems:
         return replace(plan, problems=problems)
-    items = {f"service {name}" for name in services}
-    judged = [replace(step, verdict=Verdict.JUDGED) if step.item in items else step for step in plan.steps]
-    return replace(plan, steps=(*pins.steps(), *steps, *judged), warnings=(*plan.warnings, *pins.warnings))
+    return replace(plan, steps=(*pins.steps(), *steps, *plan.steps), warnings=(*plan.warnings, *pins.warnings))
 
 
 def _needs_pin(spec: Document) -> bool:

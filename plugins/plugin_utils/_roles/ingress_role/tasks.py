@@ -10,16 +10,22 @@ from ....module_utils._networks.definitions.free_subnets import first_ingress_su
 from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.objects import INGRESS_RESULT
+from ..corrections import with_corrections
 from ..networks_role.addresses import earlier_phases, host_addresses
 from ..networks_role.requested import encryption_problems, requested_ingress
+from ..registry_logins import registry_logins
 
 
 @module_task(problems=lambda run: encryption_problems(run, requested_ingress(run.own)), on_manager=True, variables=("ingress_network",))
 def configure_ingress(run: Run) -> Json | None:
     """Return the ingress network, and the nodes on which this run can start a bypass."""
     options = ingress_options(run)
+    if options is None:
+        return None
+    if run.live_manager and not options["resume_only"]:
+        options.update(registry_logins(run))
     nodes = list(filter(None, (_node_id(run, host) for host in run.active)))
-    return options and {**options, "_bypass": {"enabled": run.own.value("ingress_bypass"), "nodes": nodes}}
+    return with_corrections(run, {**options, "_bypass": {"enabled": run.own.value("ingress_bypass"), "nodes": nodes}})
 
 
 @module_task()

@@ -17,6 +17,7 @@ from ..._model.tasks import decision, module_task
 from ..._results.objects import CHECKS_NOTES
 from ..._results.operations import MOVE_VOLUME_DONE, MOVE_VOLUME_NEXT, MOVE_VOLUME_STORED, DataOperation
 from ..checks_role.answers import switch_options
+from ..registry_logins import registry_logins
 from ..volume_backups_role.tasks import registries
 from .switch_steps import Operation, Step
 from .switches import next_step
@@ -87,6 +88,8 @@ def run_data_step(run: Run) -> Json:
     options = dict(run.result(MOVE_VOLUME_NEXT)["step"]["options"])
     if options["step"] == "temporary":
         options.update(registries(run))
+    elif options["step"] == "locate" and options["request"]["purpose"] == MOVE:
+        options.update(registry_logins(run))
     return options
 
 

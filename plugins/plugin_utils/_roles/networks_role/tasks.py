@@ -18,6 +18,7 @@ from ..._model.variables import Variables
 from ..._results.common import NETWORKS_INFO, SITE_PLAN, Report
 from ..._results.objects import NETWORKS_RESULT, NETWORKS_VERDICT
 from ..._results.result import Result
+from ..corrections import with_corrections
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from ..exclusive import exclusive_options, is_exclusive, prune_follows
@@ -240,7 +241,7 @@ def create_swarm_networks(run: Run) -> Json | None:
         new = [network for network in options["networks"] if network["name"] not in existing and "config_from" not in network]
         options = {**options, "networks": new} if new else None
     elif options and any(network.get("replace") for network in options["networks"]):
-        options = {**options, **registry_logins(run)}
+        options = with_corrections(run, {**options, **registry_logins(run)})
     return with_planned(run, "networks", options)
 
 

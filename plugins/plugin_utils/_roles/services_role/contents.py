@@ -9,6 +9,7 @@ from ..._model.run import Run
 from ..._model.tasks import module_task
 from ..._results.common import STACKS_PLAN
 from ..._results.objects import CONTENTS
+from ..corrections import with_corrections
 from ..earlier_roles import recorded, with_planned
 from ..entries import absent, names, present
 from ..registry_logins import registry_logins
@@ -22,7 +23,8 @@ def _created(run: Run, kind: str) -> Json | None:
     if not kept or _has_nothing_to_do(_plan_of_deploy(run, kind)):
         return None
     later = sorted([*names(users), *_services_of_stacks(run)])
-    return {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout"), **registry_logins(run)}
+    options = {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout"), **registry_logins(run)}
+    return options if run.selection else with_corrections(run, options)
 
 
 def _plan_of_deploy(run: Run, kind: str) -> Json:
