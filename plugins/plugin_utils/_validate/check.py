@@ -46,7 +46,7 @@ from .._roles.services_role.ports import listeners_option
 from .._runtime.loaded_inventory import inventory_of_task
 from .._runtime.messages import with_variables
 from .._runtime.node_names import entries_by_name
-from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces
+from .contradictions import check_absent_objects, check_addresses, check_drivers, check_interfaces, check_listed_ingress
 from .entries import Entry, entries_of, find_problems, names_placeholder, with_place
 from .existing import assume_existing, schedules, undefined_networks, undefined_objects
 from .nodes import INGRESS, check_on_nodes
@@ -135,6 +135,7 @@ def _check_site(run: Run, given: Site, report: Report) -> None:
     _compare_local_networks(run, report)
     check_absent_objects(valid["services"], listed, report)
     check_drivers(listed["networks"], report)
+    check_listed_ingress(run, listed["networks"], report)
     if not given[run.host].networks_skip_encryption_check:
         check_interfaces(run, valid["networks"], report)
     check_on_nodes(run, valid["services"], valid["networks"], report)

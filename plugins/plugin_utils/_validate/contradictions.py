@@ -13,6 +13,7 @@ from ...module_utils._base.core.bridge_subnets import ipv4
 from ...module_utils._base.core.item import grouped
 from ...module_utils._base.core.values import host_part
 from ...module_utils._networks.definitions.model import BUILT_IN, is_encrypted
+from ...module_utils._networks.definitions.problems import USE_SWARM_INGRESS
 from .._inventory.source import located, where
 from .._model.run import Run
 from .._roles.cluster_role.member_addresses import ADDRESSES
@@ -49,6 +50,15 @@ def check_drivers(networks: Sequence[Entry], report: Report) -> None:
                 report.refuse([f"{message} Did you mean {similar[0]}? Write a plugin with its tag, as in {name}:latest."])
             else:
                 report.skip(message)
+
+
+def check_listed_ingress(run: Run, networks: Sequence[Entry], report: Report) -> None:
+    """Refuse an entry that would change or remove the ingress network."""
+    name = run.own.ingress_network.get("name") or "ingress"
+    for network in networks:
+        options = [option for option, value in network.options.items() if value is not None and option not in ("name", "state")]
+        if network.name == name and (options or not network.is_present):
+            report.refuse([located(network.place(), f"network {name}: this is the ingress network. {USE_SWARM_INGRESS}.")])
 
 
 def check_addresses(run: Run, report: Report) -> None:

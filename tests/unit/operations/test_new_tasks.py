@@ -6,6 +6,7 @@
 
 import copy
 from collections.abc import Callable
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -14,11 +15,13 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import OPEN_ENGINE
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.maintenance import apply_rebalance
-from fakes import documents
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.ingress_role.tasks import configure_ingress
+from fakes import docker_cli, documents
 from fakes.engine import Json
 from fakes.module import Runner
 from fakes.published import Killed
 from fakes.scheduling import SchedulingEngine
+from fakes.site import report, run_of
 from fakes.week import run_on_running
 
 TAG = "registry.example.org/web:1"
@@ -55,6 +58,14 @@ class Swarm:
     @property
     def spec(self) -> Json:
         return next(service["Spec"] for service in self.engine.managed().services.values() if service["Spec"]["Name"] == "web")
+
+    @property
+    def home(self) -> str:
+        """The first node on which the service runs."""
+        filters = {"service": [docker_cli.service_inspect(self.engine, "web")["ID"]], "desired-state": ["running"]}
+        tasks = self.engine.get("/tasks", {"filters": filters})
+        occupied = {task["NodeID"] for task in tasks}
+        return next(name for name, node in self.nodes.items() if node["ID"] in occupied)
 
     def set_availability(self, availability: str, *names: str) -> None:
         for name in names:
@@ -127,13 +138,14 @@ def rotate(swarm: Swarm, **context: object) -> Json:
 
 
 def plan_drain(swarm: Swarm) -> Json:
-    options = {"nodes": [{"name": "node1", "availability": "drain"}], "_site": {"keeps_services": True}}
+    options = {"nodes": [{"name": swarm.home, "availability": "drain"}], "_site": {"keeps_services": True}}
     return swarm.run("nodes", swarm.engine, options, check=True)
 
 
 def plan_move(swarm: Swarm) -> Json:
     hosts = {node["ID"]: name for name, node in swarm.nodes.items()}
-    request = {"purpose": "move", "service": "web", "node": swarm.nodes["node2"]["ID"], "hosts": hosts, "other_hosts": {}}
+    target = next(identity for identity, name in hosts.items() if name != swarm.home)
+    request = {"purpose": "move", "service": "web", "node": target, "hosts": hosts, "other_hosts": {}}
     try:
         read_location(SimpleNamespace(params={"request": request, "docker_host": "", "timeout": 1, OPEN_ENGINE: swarm.engine}))
     except SwarmError as error:
@@ -223,6 +235,21 @@ def test_an_entry_corrects_no_service_that_has_room(swarm: Swarm, operation: str
     swarm.create()
     assert not UPDATES[operation](swarm, _site={"corrections": {"web": STOP_FIRST}})["failed"]
     assert swarm.spec["UpdateConfig"]["Order"] == "start-first"
+
+
+@pytest.mark.parametrize("in_site", [True, False])
+def test_only_site_takes_corrections_from_the_entries_and_the_stacks(tmp_path: Path, in_site: bool) -> None:
+    compose = tmp_path / "compose.yml"
+    compose.write_text("services: {api: {image: 'api:1', deploy: {placement: {max_replicas_per_node: 2}}}}")
+    services = [{"name": "whole", "image": TAG}, {"name": "part", **STOP_FIRST}, {"name": "scaled", "replicas": 2}]
+    variables = {"swarm_services": services, "swarm_stacks": [{"name": "shop", "files": [str(compose)]}]}
+    options = configure_ingress(run_of({"node1": {"live_manager_info": report(1, "manager")}}, common=variables, planning=in_site))
+    expected = {
+        "whole": {**STOP_FIRST, "placement": {"replicas_max_per_node": 0}},
+        "part": STOP_FIRST,
+        "shop_api": {**STOP_FIRST, "placement": {"replicas_max_per_node": 2}},
+    }
+    assert options["_site"].get("corrections") == (expected if in_site else None)
 
 
 def test_the_replacement_of_a_network_does_not_choose_start_first_without_room(swarm: Swarm) -> None:

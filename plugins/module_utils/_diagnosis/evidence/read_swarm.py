@@ -15,7 +15,7 @@ from typing import Any
 from ..._backups.restic.mounts import TEMPORARY_LABEL
 from ..._base.core.credentials import without_credentials
 from ..._base.core.errors import EngineError
-from ..._base.core.item import Item
+from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.sensitive import without_secrets
 from ..._base.core.table import Document, dig
 from ..._base.core.values import without_prefix
@@ -108,6 +108,7 @@ def _swarm_network(document: Document, listing: Listing) -> Shown:
         "driver": str(document.get("Driver") or ""),
         "config_from": str(network.values["config_from"] or ""),
         "ingress": bool(document.get("Ingress")),
+        "stack": str((document.get("Labels") or {}).get(STACK_LABEL) or ""),
         "encrypted": network.values["encrypted"],
         "mtu": network.values["mtu"],
         "vnis": list(network.values["vnis"]),

@@ -34,6 +34,7 @@ IPV6_HEADER = 20
 DEFAULT_ROUTE_PREFIX = 1
 """Routes to /0 are default routes. VPNs replace them with two routes to /1."""
 FREE_SUBNET = "Remove the network of the host (`docker network rm`), or recreate it with another subnet"
+REPLACE_INGRESS = "run `site -e ingress_replace=in_use`"
 DRAIN_FIRST = "first drain the nodes that reject its tasks (`docker node update --availability drain`)"
 
 
@@ -205,10 +206,14 @@ def _flaws(item: Item, hosts: HostAddresses) -> Iterator[Problem]:
         yield Problem(where, f"{own} overlaps {bridges}, so none of its tasks can run there (Pool overlaps)", fix)
     if others:
         reason = f"{own} overlaps addresses of hosts, which its containers cannot reach: {others}"
-        yield Problem(where, reason, "Recreate it with another subnet")
+        of_ingress = f"Set another `subnet` in swarm_ingress, and {REPLACE_INGRESS}"
+        yield Problem(where, reason, of_ingress if item.document.get("Ingress") else "Recreate it with another subnet")
     reason, mtu = _mtu_fault(item, hosts)
     if reason:
-        yield Problem(where, f"large packets are fragmented or lost: {reason}", f"Recreate the network with `mtu: {mtu}`")
+        fix = f"Recreate the network with `mtu: {mtu}`"
+        if item.document.get("Ingress"):
+            fix += f": set it in swarm_ingress, and {REPLACE_INGRESS}"
+        yield Problem(where, f"large packets are fragmented or lost: {reason}", fix)
 
 
 def _unusable(where: str, item: Item) -> list[Problem]:

@@ -13,7 +13,7 @@ from ..._base.core.errors import about
 from ..._base.core.item import STACK_LABEL, Item, owned
 from ..._base.core.plan import Problem
 from ..._cluster.membership.addresses import overlaps
-from .address_plan import overlap_problem
+from .address_plan import REPLACE_INGRESS, overlap_problem
 from .model import (
     Networks,
     OtherTasks,
@@ -32,7 +32,7 @@ MIN_WINDOWS_VNI = 4096
 """The lowest VNI that Windows nodes support (Microsoft HNS)."""
 NO_PARENT = re.compile(r"lo|docker0|docker_gwbridge|veth.*|(br|dm|di)-[0-9a-f]{12}")
 """The interfaces that lead to no other machine: the loopback, and those of Docker."""
-USE_INGRESS_MODULE = "Remove it from this list, and use the module ingress_network"
+USE_SWARM_INGRESS = f"Remove it from this list. Set its options in swarm_ingress (module ingress_network), and {REPLACE_INGRESS}"
 
 
 def describe_users(network: Item, current: Networks) -> str:
@@ -50,7 +50,7 @@ def removal_problems(network: Item, current: Networks, remaining: Sequence[Item]
     """Return why a network cannot be removed. `remaining` are the networks that are not removed."""
     where = f"network {network.name}"
     if network.document.get("Ingress"):
-        return [Problem(where, "this is the ingress network", USE_INGRESS_MODULE)]
+        return [Problem(where, "this is the ingress network, which this list cannot remove", "Remove it from this list")]
     dependents = [other for other in remaining if network.values["config_only"] and other.values["config_from"] == network.name]
     of_swarm = [other for other in dependents if other.values["scope"] == "swarm"]
     staying = [other.name for other in dependents if other not in of_swarm]
@@ -81,7 +81,7 @@ def change_problems(requested: Item, existing: Item, current: Networks) -> list[
         return []
     shown = "; ".join(str(change) for change in changes)
     if existing.document.get("Ingress"):
-        return [Problem(requested.where, f"{shown}. This is the ingress network", USE_INGRESS_MODULE)]
+        return [Problem(requested.where, f"{shown}. This is the ingress network", USE_SWARM_INGRESS)]
     users = describe_users(existing, current)
     disconnect = f"disconnect {users}, " if users else ""
     if can_recreate_locally(existing) and existing.values["config_only"]:

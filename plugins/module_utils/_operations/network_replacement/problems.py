@@ -16,7 +16,7 @@ from ..._base.core.values import overlap
 from ..._cluster.nodes.model import held_by_paused
 from ..._networks.definitions.address_plan import DRAIN_FIRST, HostAddresses, overlap_problem
 from ..._networks.definitions.model import NETWORK, requested_driver, subnets_of
-from ..._networks.definitions.problems import USE_INGRESS_MODULE, replace_option, vni_problems, windows_problems
+from ..._networks.definitions.problems import USE_SWARM_INGRESS, replace_option, vni_problems, windows_problems
 from ..._services.local_data.data_change import publishes_host_port
 from ..._services.local_data.data_rule import must_stop_first
 from ..._services.spec.model import is_job
@@ -37,7 +37,7 @@ def replacement_problems(replacement: Replacement, stage: Stage, current: UsedNe
     if existing is None or stage.network != OLD:
         return []
     if existing.document.get("Ingress"):
-        return [Problem(where, f"{changes}. This is the ingress network", USE_INGRESS_MODULE)]
+        return [Problem(where, f"{changes}. This is the ingress network", USE_SWARM_INGRESS)]
     if existing.values["driver"] != "overlay" or requested_driver(replacement.requested) != "overlay" or existing.values["config_from"]:
         return [Problem(where, f"{changes}. Only overlay networks can be replaced", "Remove the network (`state: absent`) and run again")]
     problems: list[Problem] = []

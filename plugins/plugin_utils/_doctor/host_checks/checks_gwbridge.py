@@ -30,7 +30,8 @@ SPARE_SUBNETS = tuple(f"{prefix}.{third}.0/22" for prefix in ("172.31", "192.168
 def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, impact: str, change: Repair | None, fix: str = "") -> Case:
     finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
     if identity == "F08":
-        return Case(finding, SIZE, frozenset((host.name,)))
+        # a smaller MTU of the overlay networks does not change this bridge
+        return Case(finding, SIZE, frozenset((host.name,)), proven=True)
     # the rules of Docker are tested with packets from the address of the bridge
     effects = frozenset(("F61",) if identity == "F21" else ())
     return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS, NAMES)), effects=effects)
@@ -149,7 +150,7 @@ def bridge_hints(cluster: Cluster) -> Iterator[Note]:
         for route in (route for route, is_wide in _overlapping_routes(host) if is_wide):
             hosts.setdefault(route, []).append(host.name)
     for route, names in hosts.items():
-        effect = "If another machine has an address in its subnet, set a free `subnet` in swarm_gwbridge"
+        effect = "If another machine is in its subnet, set a free `subnet` in swarm_gwbridge, and `host_gwbridge_replace: drained`"
         yield Note(HINT, listed(names), GWBRIDGE, f"inside of the route to {route}. {effect}")
 
 

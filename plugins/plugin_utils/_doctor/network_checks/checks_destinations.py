@@ -13,6 +13,7 @@ from ....module_utils._diagnosis.evidence.activity import UdpFlow
 from ....module_utils._diagnosis.evidence.cluster import GWBRIDGE, Cluster, HostState, addresses_of
 from ..findings.cases import BALANCER, CHECK, PORT, Case
 from ..findings.model import Finding, listed, run_on
+from .network_fixes import subnet_fix
 
 
 def check_virtual_ips(cluster: Cluster) -> Iterator[Case]:
@@ -22,6 +23,8 @@ def check_virtual_ips(cluster: Cluster) -> Iterator[Case]:
         for name, network in host.overlay_networks:
             for service, vip in _outside_of_balancer(network):
                 dead.setdefault(name, []).append((host.name, service, vip))
+    networks = {name: network for host in cluster.active for name, network in host.overlay_networks}
+    networks.update({network["name"]: network for network in cluster.networks})
     for name, entries in dead.items():
         hosts = sorted({host for host, _service, _vip in entries})
         vips = sorted({f"{vip} of {service}" for _host, service, vip in entries})
@@ -33,7 +36,7 @@ def check_virtual_ips(cluster: Cluster) -> Iterator[Case]:
             expected="",
             cause="the network has several subnets, and the load balancer of a node has an address in only one",
             impact="containers on these nodes do not reach these services by their names",
-            fix="Set one larger subnet and `replace: rolling` in swarm_networks, or `endpoint_mode: dnsrr` for the services",
+            fix=subnet_fix(networks[name], "one larger subnet"),
         )
         services = frozenset(service for _host, service, _vip in entries)
         yield Case(finding, BALANCER, causes=frozenset((CHECK,)), proven=True, services=services)

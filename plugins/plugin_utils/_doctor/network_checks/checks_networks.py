@@ -14,6 +14,7 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._cluster.membership.leftovers import leftovers
 from ....module_utils._diagnosis.evidence.cluster import SETTLED_SECONDS, Cluster, HostState
+from ....module_utils._networks.definitions.address_plan import IPV6_HEADER
 from ....module_utils._networks.definitions.model import container_mtu, underlay_mtu
 from ....module_utils._networks.definitions.plan import FIRST_WITHOUT_SUBNETS
 from ....module_utils._networks.definitions.pools import DefaultPools
@@ -21,9 +22,9 @@ from ....module_utils._operations.ingress.names import NAME as BYPASS
 from ..findings.cases import BALANCER, CONNECT, ESP, EVERYTHING, NETWORK, NODE, PATH, PORT, RULES, SIZE, TASKS, Case
 from ..findings.model import HINT, UNKNOWN, Finding, Note, observed
 from ..findings.repairs import RESTART, RESTART_FIX
+from .network_fixes import mtu_fix, subnet_fix
 
 SWARM = "swarm"
-RECREATE = "Recreate it with another subnet: set `subnets` and `replace: rolling` in swarm_networks"
 
 
 def _case(finding: Finding, network: str, *causes: str, hosts: Sequence[str] = ()) -> Case:
@@ -60,7 +61,7 @@ def check_allocation(cluster: Cluster) -> Iterator[Case]:
                 expected="free addresses for new tasks",
                 cause="each service with a virtual IP, each task and each node on the network uses one address",
                 impact=f"tasks of {', '.join(stuck)} do not start",
-                fix="Recreate the network with a larger subnet: set `subnets` and `replace: rolling` in swarm_networks, or run fewer tasks",
+                fix=f"{subnet_fix(network, 'a larger subnet')}, or run fewer tasks",
             )
             yield _case(finding, network["name"], TASKS)
 
@@ -191,8 +192,11 @@ def check_mtu(cluster: Cluster) -> Iterator[Case]:
         mtu = known.get(host.name, largest)
         if mtu < largest:
             yield _smaller_card(host, mtu, usual, largest)
+    # the plan accepts only an MTU that fits each host
+    room = min(known[host.name] - (IPV6_HEADER if ":" in host.vtep else 0) for host in cluster.active if host.interface)
+    networks = dict(used + listed)
     for name in sorted(name for name, size in needed.items() if size > usual):
-        yield _larger_network(cluster, name, usual, needed[name])
+        yield _larger_network(name, networks[name], usual, needed[name], room)
 
 
 def _smaller_card(host: HostState, mtu: int, usual: int, needed: int) -> Case:
@@ -209,9 +213,8 @@ def _smaller_card(host: HostState, mtu: int, usual: int, needed: int) -> Case:
     return Case(finding, NETWORK, frozenset((host.name,)), causes=frozenset((SIZE, PATH, ESP)))
 
 
-def _larger_network(cluster: Cluster, name: str, usual: int, needed: int) -> Case:
-    encrypted = name in cluster.encrypted
-    fits = container_mtu(usual, encrypted)
+def _larger_network(name: str, network: Document, usual: int, needed: int, room: int) -> Case:
+    fits = container_mtu(room, network["encrypted"])
     finding = Finding(
         id="F07",
         host=SWARM,
@@ -220,7 +223,7 @@ def _larger_network(cluster: Cluster, name: str, usual: int, needed: int) -> Cas
         expected=f"an MTU of {fits} or less",
         cause="Docker assumes an MTU of 1500 between the nodes",
         impact=f"large packets on network {name} are fragmented or lost, so that connections hang",
-        fix=f"Set `mtu: {fits}` and `replace: rolling` for this network in swarm_networks",
+        fix=mtu_fix(network, fits),
     )
     # no problem of a host explains it, and hidden behind one, it would not explain the lost packets
     return replace(_case(finding, name, SIZE), proven=True)
@@ -250,7 +253,7 @@ def check_node_local_networks(cluster: Cluster) -> Iterator[Case]:
                     expected="each node has its own ip_range",
                     cause="the nodes do not know which addresses the others have assigned",
                     impact="containers on different nodes get the same address",
-                    fix="Set a different `ip_range` for each host in swarm_local_networks",
+                    fix="Set a different `ip_range` for each host, and `replace: rolling`, in swarm_local_networks",
                 )
                 yield _case(finding, network["name"], TASKS)
                 break
@@ -283,7 +286,7 @@ def check_bypass(cluster: Cluster) -> Iterator[Case]:
             expected="the routing mesh forwards the published ports",
             cause="a replacement of the ingress network is running, or was interrupted",
             impact="a temporary container on each node forwards the published ports until Docker restarts there",
-            fix="Run the playbook site with `--tags ingress`, which completes the replacement",
+            fix="Run the playbook site with `--tags ingress -e ingress_replace=in_use`, which completes the replacement",
         )
         # a restart of Docker would stop the only way to these ports
         yield Case(finding, NETWORK, causes=frozenset((NETWORK, BALANCER, PORT, RULES)))

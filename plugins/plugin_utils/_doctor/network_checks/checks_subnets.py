@@ -14,9 +14,8 @@ from ....module_utils._networks.definitions.address_plan import DRAIN_FIRST, FRE
 from ..._results.common import LIVE_MANAGER_INFO
 from ..findings.cases import BALANCER, NAMES, NETWORK, PATH, SIZE, TASKS, Case
 from ..findings.model import HINT, Finding, Note, listed
-from .checks_networks import RECREATE, SWARM
-
-RECREATE_INGRESS = "Recreate it with another subnet: set `subnet` in swarm_ingress, and run `site` with `-e ingress_replace=in_use`"
+from .checks_networks import SWARM
+from .network_fixes import subnet_fix
 
 
 def check_addresses(cluster: Cluster) -> Iterator[Case]:
@@ -26,7 +25,7 @@ def check_addresses(cluster: Cluster) -> Iterator[Case]:
         if not is_rejected and all(use.summary for use in uses):
             continue
         impact = "containers on the network do not reach these addresses"
-        fix = RECREATE_INGRESS if network["ingress"] else RECREATE
+        fix = subnet_fix(network, "a free subnet")
         if is_rejected:
             fix = f"{FREE_SUBNET}. To change {network['name']} instead, {DRAIN_FIRST}. {fix}"
         finding = Finding(

@@ -108,7 +108,10 @@ def _kind(ports: set[str], lost: str) -> tuple[str, str, str]:
     """Return the ID, the impact, and the fix if the packets are lost between the hosts."""
     everywhere = "between the nodes in both directions, in each firewall and security group between them"
     if ports == {LARGE}:
-        fix = "Raise the MTU of the network between the hosts, or set a smaller `mtu` for the networks in swarm_networks"
+        fix = (
+            "Raise the MTU of the network between the hosts. Or set a smaller `mtu` in swarm_ingress, "
+            "and with `replace: rolling` in swarm_networks, and run `site -e ingress_replace=in_use`"
+        )
         return "F07", "connections between these nodes hang as soon as they send much data", fix
     if ports <= {LARGE, *INSIDE.values()}:
         fix = (

@@ -18,7 +18,10 @@ MOVED = "assigned node no longer meets constraints"
 KILLED, TERMINATED = 137, 143
 LOGS = "Read `docker service logs SERVICE`"
 PROGRAM = "Correct the command or the image of the service"
-RECREATE = "Recreate the network with another subnet: set `subnets` and `replace: rolling` in swarm_networks"
+RECREATE = (
+    "Recreate the network with another subnet: set `subnet` and `replace: rolling` in swarm_networks. "
+    "For the ingress network, set `subnet` in swarm_ingress, and run `site -e ingress_replace=in_use`"
+)
 
 
 @dataclass(frozen=True)

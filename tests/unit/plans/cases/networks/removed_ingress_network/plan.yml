@@ -1,3 +1,3 @@
 ---
 problems:
-  - 'network ingress: this is the ingress network. Remove it from this list, and use the module ingress_network.'
+  - 'network ingress: this is the ingress network, which this list cannot remove. Remove it from this list.'
