@@ -52,7 +52,6 @@ FIXES = {
     ),
     "define it in swarm_local_networks": "swarm_local_networks: [{name: lan, config_only: true, subnet: 192.168.7.0/24}]",
     "--tags ingress -e ingress_replace=in_use": "ingress_replace: in_use",
-    '{"preflight_ignore": [': "preflight_ignore: [F07]",
     "a smaller `mtu` in swarm_ingress": "swarm_ingress: {mtu: 1230}\nswarm_networks: [{name: front, mtu: 1230, replace: rolling}]",
     "set `subnet` in swarm_ingress": (
         "swarm_ingress: {subnet: 10.20.0.0/24}\nswarm_networks: [{name: front, subnet: 10.20.1.0/24, replace: rolling}]"
@@ -68,6 +67,7 @@ NO_FIXES = (
     "see swarm_checks",
     "restore_volume_backup=",
     "removal_node=",
+    "preflight_ignore",
 )
 """These texts only explain, or name the argument of another playbook."""
 
@@ -75,8 +75,8 @@ NO_FIXES = (
 def texts_with_variables() -> list[str]:
     """The sentences of the doctor that name a variable of the inventory or of a role."""
     names = set(VARIABLES)
-    for defaults in CHECKOUT.glob("roles/*/defaults/main.yml"):
-        names.update(yaml.safe_load(defaults.read_text()) or ())
+    for specs in CHECKOUT.glob("roles/*/meta/argument_specs.yml"):
+        names.update(re.findall(rf"\b{specs.parents[1].name}_\w+(?=:)", specs.read_text()))
     files = [*CHECKOUT.glob("plugins/plugin_utils/_doctor/**/*.py"), *CHECKOUT.glob("plugins/module_utils/_diagnosis/*/*.py")]
     texts = []
     for path in files:

@@ -31,7 +31,7 @@ def _case(host: HostState, identity: str, seen: str, expected: str, cause: str, 
     finding = Finding(identity, host.name, GWBRIDGE, seen, expected, cause, impact, text(change, fix), change)
     if identity == "F08":
         # a smaller MTU of the overlay networks does not change this bridge
-        return Case(finding, SIZE, frozenset((host.name,)), proven=True)
+        return Case(finding, SIZE, frozenset((host.name,)), frozenset((GWBRIDGE,)))
     # the rules of Docker are tested with packets from the address of the bridge
     effects = frozenset(("F61",) if identity == "F21" else ())
     return Case(finding, INTERFACE, frozenset((host.name,)), causes=frozenset((PORT, INTERFACE, BALANCER, TASKS, NAMES)), effects=effects)
