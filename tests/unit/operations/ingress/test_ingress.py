@@ -125,7 +125,7 @@ def test_the_module_services_does_not_change_suspended_ports(run_module: Runner)
     before = specs(engine)
     requested = {
         "name": "web",
-        "publish": [{"target_port": 80, "published_port": 8080}, {"target_port": 9100, "published_port": 9100, "mode": "host"}],
+        "publish": [{"target_port": 80, "published_port": 8080}, {"target_port": 9100, "mode": "host"}],
     }
     same = run_module("services", engine, {"services": [{**requested, "labels": {"com.docker.stack.namespace": "shop"}}]})
     assert (same["failed"], same["changed"]) == (False, False), same

@@ -32,7 +32,7 @@ steps:
         com.docker.network.driver.mtu: '1420'
 warnings:
   - 'network ingress: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
-    is 1420. Recreate the network with `mtu: 1370`.'
+    is 1420. Recreate the network with `mtu: 1370`: set it in swarm_ingress, and run `site -e ingress_replace=in_use`.'
 faults:
   - 'network back: large packets are fragmented or lost: packets between the nodes have up to 1500 bytes, but the MTU of wg0 on node2
     is 1420. Recreate the network with `mtu: 1344`.'
