@@ -52,22 +52,24 @@ def deploy_in_another_play(stage: Stage) -> list[Ended]:
         check = {"url": f"http://127.0.0.1:{proxy.server_port}/", "service": "blog"}
         variables = {"swarm_checks": [check]}
         announced = {"swarm_checks": [check], "swarm_prune_follows": True}
+        wrong = [{**check, "service": "blgo"}, {**check, "status": [204]}]
         return [
             stage.play([SITE, *blog], variables),
             stage.play([*blog, SITE], variables, "--check"),
             stage.play([SITE, *blog, *play(role("prune"))], announced),
-            stage.play(play(role("prune")), {**announced, "swarm_checks": [{**check, "service": "blgo"}, {**check, "status": [204]}]}),
+            stage.play([SITE, *play(role("prune"))], {**announced, "swarm_checks": wrong}),
+            stage.play([*blog, *play(role("prune"))], {**announced, "swarm_checks": wrong}),
         ]
 
 
 def test_the_service_of_another_play_is_judged_at_the_end_of_site_or_in_prune() -> None:
-    unannounced, checked, announced, wrong = play_scenario(TREE, deploy_in_another_play)
+    unannounced, checked, announced, wrong, without_site = play_scenario(TREE, deploy_in_another_play)
     assert_ends(unannounced, "swarm_prune_follows: true")
     assert "Not complete: 1 fault remains after the plan" in unannounced.output
     assert_ends(checked)
     assert_ends(announced)
     assert_ends(wrong, "there is no service blgo")
-    assert_ends(wrong, "status 200, expected 204")
+    assert_ends(without_site)
 
 
 def add_an_application_and_its_network_to_traefik(stage: Stage) -> list[Ended]:

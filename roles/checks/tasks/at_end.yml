@@ -10,10 +10,6 @@
   run_once: true
   delegate_to: "{{ live_manager_host | default(inventory_hostname, true) }}"
 
-- name: Send the checks
-  ansible.builtin.include_tasks: read.yml
-  when: __checks_services._sends
-
 - name: Judge the checks and backups
   meshwork.swarm._decide:
     what: judge_named_services

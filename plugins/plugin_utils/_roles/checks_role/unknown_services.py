@@ -7,22 +7,34 @@
 That is at the end of `site`, or in the role prune if the user has announced it. A deploy refuses a mistyped name of its own services.
 """
 
+import json
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
+from typing import NamedTuple
 
 from ....module_utils._base.core.similar import by_short_name, similar_name
 from ....module_utils._base.core.table import Document, Json
-from ....module_utils._services.http_checks.check_results import CheckResults
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
-from ..._results.objects import CHECKS_NOTES, CHECKS_SERVICES
+from ..._results.objects import CHECKS_SERVICES
+from ..._runtime.output import recall, remember
 from ..entries import names, present
 from ..exclusive import prune_follows
 from ..prune_role.calls import recorded_calls
-from .answers import compares, defined_services, defined_stacks, settings
-from .faults import LATER_PLAY, check_faults
+from .answers import defined_services, defined_stacks, settings
+from .faults import LATER_PLAY
+
+LEFT_TO_PRUNE = "left-to-prune"
+
+
+class Unknown(NamedTuple):
+    """A "service" or a "stack" that a check or a backup names, and that does not exist."""
+
+    kind: str
+    name: str
+    message: str
 
 
 def check_problems(run: Run) -> list[str]:
@@ -31,7 +43,7 @@ def check_problems(run: Run) -> list[str]:
     if "action" in run.selection or prune_follows(run) or not settings(run).value("swarm_checks"):
         return []
     existing = _stacks_by_service(run.info["services"]) if "services" in run.info else None
-    return _unknown_checks(run, existing)
+    return [unknown.message for unknown in _unknown_checks(run, existing)]
 
 
 def site_messages(run: Run, plans: Iterable[Document]) -> Json:
@@ -46,9 +58,11 @@ def site_messages(run: Run, plans: Iterable[Document]) -> Json:
     unknown = _unknown_checks(run, existing) if run.selects("services") or run.selects("stacks") else []
     if run.selects("volume_backups"):
         unknown += _unknown_backups(run, existing)
+    messages = [each.message for each in unknown]
     if prune_follows(run):
-        return {"warnings": [f"Unless a later play deploys it: {message}" for message in unknown]}
-    return {"faults": [f"{message} {LATER_PLAY}" for message in unknown]}
+        remember(LEFT_TO_PRUNE, [json.dumps([run.site.groups.managers, each]) for each in unknown])
+        return {"warnings": [f"Unless a later play deploys it: {message}" for message in messages]}
+    return {"faults": [f"{message} {LATER_PLAY}" for message in messages]}
 
 
 def _backups(run: Run) -> list[Json]:
@@ -57,28 +71,27 @@ def _backups(run: Run) -> list[Json]:
     return [entry for entry in present(entries) if entry.get("service")]
 
 
-def _with_sends(run: Run, result: Json) -> Json:
-    """Add whether the role sends the checks."""
-    return {**result, "_sends": "services" in result and compares(run) and bool(settings(run).value("swarm_checks"))}
+def _left_by_site(run: Run) -> list[Unknown]:
+    """Return what each `site` of this run has not found in this swarm."""
+    records = map(json.loads, dict.fromkeys(recall(LEFT_TO_PRUNE)))
+    return [Unknown(*unknown) for managers, unknown in records if managers == list(run.site.groups.managers)]
 
 
-@module_task(only_reads=True, after=_with_sends)
+@module_task(only_reads=True)
 def read_named_services(run: Run) -> Json | None:
     """Return the options of cluster_info, if `site` has left checks or backups to the role prune."""
-    is_owed = run.own.swarm_prune_follows and (settings(run).value("swarm_checks") or _backups(run))
-    return {"gather": ["services"]} if is_owed and run.live_manager else None
+    return {"gather": ["services"]} if run.live_manager and _left_by_site(run) else None
 
 
 @decision()
 def judge_named_services(run: Run) -> Json:
-    """Return a fault for each check and backup whose service no play has deployed, and for each check that fails."""
-    listed = run.result(CHECKS_SERVICES)
-    existing = _stacks_by_service(listed["services"])
-    unknown = [*_unknown_checks(run, existing), *_unknown_backups(run, existing)]
-    if listed["_sends"]:
-        sent = run.result(CHECKS_NOTES)
-        note = CheckResults.read(sent["notes"]["read"]) if "read" in sent["notes"] else None
-        unknown += check_faults(run, note, note.answers) if note else sent["failing"]
+    """Return a fault for each of these checks and backups whose service no later play has deployed."""
+    existing = _stacks_by_service(run.result(CHECKS_SERVICES)["services"])
+    known = {"service": {*existing, *_of_earlier_calls("services")}, "stack": {*existing.values(), *_of_earlier_calls("stacks")}}
+    # in check mode, the swarm lacks the services of a new stack
+    unread = _of_earlier_calls("stacks") if run.check_mode else set()
+    missing = [left for left in _left_by_site(run) if left.name not in known[left.kind]]
+    unknown = [left.message for left in missing if not _is_of_stacks(left.name, unread)]
     # Ansible can have left out the play that deploys it
     is_partial = run.own.raw.get("ansible_limit") or "all" not in run.tags or run.skipped_tags
     return {"warnings" if is_partial else "faults": unknown}
@@ -93,8 +106,8 @@ def _of_earlier_calls(role: str) -> set[str]:
     return {name for call in recorded_calls() if call.role == role for name in call.present}
 
 
-def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[str]:
-    """Return a message for each checked service or stack that will not exist. `in_swarm` is None if no manager has listed them."""
+def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[Unknown]:
+    """Return each checked service or stack that will not exist. `in_swarm` is None if no manager has listed them."""
     entries = settings(run).value("swarm_checks") or ()
     if not entries:
         return []
@@ -110,7 +123,7 @@ def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[str]:
     if whole.problems:
         return []
     knows_swarm = in_swarm is not None
-    messages = []
+    found = []
     for kind, unknown, known in (("service", services, frozenset(own)), ("stack", stacks, frozenset(own.values()))):
         full_names = by_short_name(known)
         for name in sorted(unknown):
@@ -119,12 +132,12 @@ def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[str]:
             if meant or (knows_swarm and (not run.selection or name.partition("_")[0] in own.values())):
                 fix = f"Write `{kind}: {meant}`, or" if meant else f"Add the {kind} to the inventory, or"
                 fix += f" remove the check until the {kind} exists."
-                messages.append(f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}")
-    return messages
+                found.append(Unknown(kind, name, f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}"))
+    return found
 
 
-def _unknown_backups(run: Run, in_swarm: Collection[str]) -> list[str]:
-    """Return a message for each backup whose service will not exist."""
+def _unknown_backups(run: Run, in_swarm: Collection[str]) -> list[Unknown]:
+    """Return the services of backups that will not exist."""
     backups = _backups(run)
     if not backups:
         return []
@@ -132,7 +145,7 @@ def _unknown_backups(run: Run, in_swarm: Collection[str]) -> list[str]:
     absent = {service["name"] for service in defined if service.get("state") == "absent"}
     known = frozenset((*in_swarm, *(service["name"] for service in defined), *_of_earlier_calls("services"))) - absent
     unread = _of_earlier_calls("stacks").difference(defined_stacks(run).values())
-    messages = []
+    found = []
     for backup in backups:
         service = backup["service"]
         if service in known or _is_of_stacks(service, unread):
@@ -140,8 +153,9 @@ def _unknown_backups(run: Run, in_swarm: Collection[str]) -> list[str]:
         meant = by_short_name(known).get(service) or similar_name(service, known)
         fix = f"Did you mean {meant}?" if meant else "Correct `service`, or remove the backup until the service is deployed."
         where = f"swarm_backups ({backup.get('name')})"
-        messages.append(f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}")
-    return messages
+        message = f"{where}: the swarm has no service {service} after this run, so nothing is saved. {fix}"
+        found.append(Unknown("service", service, message))
+    return found
 
 
 def _is_of_stacks(service: str, stacks: Iterable[str]) -> bool:

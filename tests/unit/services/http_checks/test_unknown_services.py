@@ -19,6 +19,9 @@ def calls(monkeypatch):
     """The calls of roles earlier in the run."""
     recorded = []
     monkeypatch.setattr(unknown_services, "recorded_calls", lambda: recorded)
+    left = []
+    monkeypatch.setattr(unknown_services, "remember", lambda _kind, texts: left.extend(texts))
+    monkeypatch.setattr(unknown_services, "recall", lambda _kind: left)
     return recorded
 
 
@@ -81,6 +84,24 @@ def test_site_fails_at_its_end_unless_the_role_prune_follows(entries):
     (fault,) = messages(entries)["faults"]
     assert "no service blog_web" in fault and "swarm_prune_follows: true" in fault
     assert list(messages({**entries, "swarm_prune_follows": True})) == ["warnings"]
+
+
+@naming
+@pytest.mark.usefixtures("calls")
+def test_the_role_prune_only_tests_that_the_services_exist_which_site_has_left(entries):
+    variables = {**entries, "swarm_prune_follows": True}
+
+    def prune(*names):
+        listed = {"services": [{"name": name} for name in names]}
+        return run_of({"m1": {"live_manager_info": report(1, "manager"), "__checks_services": listed, **variables}})
+
+    assert unknown_services.read_named_services(prune()) is None
+    messages(variables)
+
+    assert unknown_services.read_named_services(prune()) == {"gather": ["services"]}
+    assert unknown_services.judge_named_services(prune("blog_web")) == {"faults": []}
+    (fault,) = unknown_services.judge_named_services(prune("other"))["faults"]
+    assert "no service blog_web" in fault
 
 
 @naming
