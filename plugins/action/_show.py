@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results 
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.objects_alone import is_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._playbooks.site import site_outcome
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PHASE, SITE_PLAN
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.applied import take_applied
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.applied import APPLIED, take_applied
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import (
     FAULTS,
     has_later_report,
@@ -47,8 +47,12 @@ class ActionModule(ActionBase):
         if "error" in options:
             error = options["error"]
             return refusal(self, [error] if isinstance(error, str) else error)
+        changed = False
         if "outcome" in options:
-            outcome = outcome_of(LAST_LINES[options["outcome"]], current_run(self, task_vars or {}))
+            run = current_run(self, task_vars or {})
+            # the recap does not count the changes of a task that has failed
+            changed = not run.active and bool(recall(APPLIED))
+            outcome = outcome_of(LAST_LINES[options["outcome"]], run)
             options = {"result": outcome.done, "omitted": outcome.omitted, "next": outcome.following}
         lines = _lines(options.get("msg"))
         done = _lines(options.get("result"))
@@ -68,7 +72,7 @@ class ActionModule(ActionBase):
             leave_out(omitted)
         if is_last and (faults := take(FAULTS)):
             return refusal(self, faults)
-        return {"changed": False, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}
+        return {"changed": changed, "msg": [*lines, *done, *omitted, *following], "_ansible_verbose_override": True}
 
 
 def _lines(value: Any) -> list[str]:

@@ -43,7 +43,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     remember,
     show_result,
 )
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import changed_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import written_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 COMPLETED = {"role": "site", "tasks": "completed"}
@@ -149,7 +149,7 @@ def _kept(run: Run, plan: SitePlan) -> dict[str, Any]:
     changed: set[str] = set()
     for result in host_results(run).values():
         for phase_plan in result["plans"].values():
-            changed |= changed_services(phase_plan)
+            changed |= written_services(phase_plan)
             if phase_plan.get("awaited"):
                 awaited[phase_plan["phase"]] = phase_plan["awaited"]
     done = [text for text in (_done(plan), plan.scope, lacking_text(plan)) if text]

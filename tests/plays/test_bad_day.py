@@ -47,7 +47,26 @@ def test_site_completes_its_work_beside_an_old_crash_loop_and_a_failed_run_says_
     assert "update service shop_web" in result and "Service bad has failed" in result, site.output[-3000:]
     result = failed.output.partition("Result: ")[2]
     assert failed.returncode and result.startswith("Not complete: the run has failed."), failed.output[-3000:]
-    assert "update service shop_web" in result
+    assert "update service shop_web" in result and "changed=1" in result and "meshwork.swarm.rollback -e stack=shop" in failed.output
+
+
+def retry_a_release_that_crashes(stage: Stage) -> list[Ended]:
+    bad = {"name": "bad", "image": "bad:1", "publish": ["8081:80"]}
+    with stage.hosts(workers=()):
+        stage.prepare("site", {})
+        stage.swarm.engines["node1"].managed().failing["bad:1"] = 1
+        runs = [{"swarm_services": [bad], "swarm_wait_timeout": 2}, {"swarm_services": [bad]}]
+        runs.append({"swarm_services": [bad, {"name": "web", "image": "web:1"}]})
+        return [stage.play("site", variables, "--tags", "services") for variables in runs]
+
+
+def test_a_crash_loop_that_began_with_a_release_fails_site_once_and_without_a_wait() -> None:
+    _first, unchanged, beside_a_change = play_scenario(TREE, retry_a_release_that_crashes)
+
+    for ended in (unchanged, beside_a_change):
+        assert ended.returncode and ended.output.count("Service bad has failed") == 1, ended.output[-3000:]
+        assert "Timed out" not in ended.output and "Waiting for up to" not in ended.output, ended.output[-3000:]
+    assert "changed=0" in unchanged.output
 
 
 def drain_the_node_of_a_cache(stage: Stage) -> tuple[list[Ended], list[str]]:

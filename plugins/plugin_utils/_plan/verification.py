@@ -9,7 +9,7 @@ from dataclasses import replace
 from ...module_utils._services.http_checks.check_results import CheckResults
 from ...module_utils._services.releases.unverified import Unverified, before_releases
 from .._model.run import Run
-from .._roles.checks_role.answers import is_role_release
+from .._roles.checks_role.answers import is_role_release, old_failures
 from .._roles.checks_role.failed_checks import release_of, release_of_role
 from .host_results import host_results
 
@@ -35,4 +35,6 @@ def _planned_records(run: Run) -> dict[str, Unverified]:
         for plan in result.get("plans", {}).values():
             for service, before in plan.get("unproved", {}).items():
                 records[service] = Unverified(before=before)
+    for service in old_failures(run):
+        records.pop(service, None)
     return records

@@ -58,7 +58,6 @@ class ListedServices(Registered, total=False):
     """The services of the swarm after all plays."""
 
     services: list[Json]
-    _sends: bool
 
 
 CHECKS_SERVICES = Result("__checks_services", ListedServices)
@@ -153,6 +152,8 @@ class Deployed(Registered, total=False):
 
 SERVICES_RESULT = Result("__services_result", Deployed)
 STACKS_RESULT = Result("__stacks_result", Deployed)
+SERVICES_AWAITED = Result("__services_awaited", Deployed)
+STACKS_AWAITED = Result("__stacks_awaited", Deployed)
 
 
 class FirstManager(Registered, total=False):

@@ -10,6 +10,7 @@ from typing import Any
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.releases.on_failure import ROLLBACK_ALL
+from ...module_utils._services.releases.unverified import CHECK
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 
@@ -17,6 +18,11 @@ from .._compose.convert import Stack
 def changed_services(result: Mapping[str, Any]) -> set[str]:
     """Return the services that have a step in a plan, or in the result of a module."""
     return {step["item"].removeprefix("service ") for step in result.get("steps", ()) if step.get("item", "").startswith("service ")}
+
+
+def written_services(result: Mapping[str, Any]) -> set[str]:
+    """Return the `changed_services` without those whose release the run only checks."""
+    return changed_services({"steps": [step for step in result.get("steps", ()) if step.get("action") != CHECK]})
 
 
 def periodic_jobs_last(stacks: Sequence[Stack], plan: Mapping[str, Any]) -> list[Stack]:
@@ -67,7 +73,7 @@ def as_one_release(runs: Sequence[tuple[str, Json]], stacks: Sequence[Stack], pl
     changed = changed_services(plan)
     if plan.get("awaited"):
         for wave in waves:
-            wave["_changed_earlier"] = sorted(changed)
+            wave["_changed_earlier"] = sorted(written_services(plan))
     stack_of = {service["name"]: stack.name for stack in stacks for service in stack.services}
     stack_of.update({service["name"]: service["stack"] for service in plan.get("pruned") or ()})
     for number, wave in enumerate(waves[:-1], 1):

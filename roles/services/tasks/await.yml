@@ -5,5 +5,6 @@
 - name: Wait for the services that have not changed
   meshwork.swarm.services:
     _phase: await_services
+  register: __services_awaited
   run_once: true
   delegate_to: "{{ services_manager }}"

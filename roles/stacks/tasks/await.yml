@@ -5,5 +5,6 @@
 - name: Wait for the services of stacks that have not changed
   meshwork.swarm.services:
     _phase: await_stacks
+  register: __stacks_awaited
   run_once: true
   delegate_to: "{{ stacks_manager }}"

@@ -275,13 +275,36 @@ def test_wait_ends_when_no_node_can_start_the_task() -> None:
         [[], refusals("n1", "n1", "n1", "n1")],
         [[], refusals("n1", "n2")],
         [refusals("n1", "n2", "n1")] * 2,
-        [[], refusals("n1", "n2", "n1", error="network sandbox join failed")],
+        [[], refusals("n1", "n2", "n1", error="context canceled")],
         [[], [*refusals("n1", "n2", "n1"), task("running", 2)]],
     ],
-    ids=["a node was not tried", "a short outage", "before the wait", "another error", "one task runs"],
+    ids=["a node was not tried", "a short outage", "before the wait", "canceled by Docker", "one task runs"],
 )
 def test_wait_continues_while_the_task_can_start(polls: list[list[dict[str, Any]]]) -> None:
     assert not after_polls(service(), *polls).ended
+
+
+SYSCTL = 'starting container failed: OCI runtime create failed: sysctl "vm.max_map_count" is not in a separate kernel namespace'
+
+
+def failures(error: str) -> list[dict[str, Any]]:
+    return [task("failed", 1, "n1", "shutdown", error, ID=f"t{number}") for number in range(3)]
+
+
+@pytest.mark.parametrize(
+    "tasks",
+    [failures(SYSCTL), [*failures(SYSCTL), task("running", 2)], refusals("n1", "n2", "n1", error="an error of a later Engine")],
+    ids=["on one node", "another task runs", "rejected"],
+)
+def test_wait_ends_when_the_engine_repeats_that_it_cannot_start_a_task(tasks: list[dict[str, Any]]) -> None:
+    found = after_polls(service(), [], tasks)
+    report = "\n".join(failure_report(found, None, None))
+    assert found.ended and tasks[0]["Status"]["Err"] in report and "docker service logs" not in report
+    assert ("host_sysctls" in report) == (SYSCTL in report)
+
+
+def test_wait_continues_for_a_program_that_has_run() -> None:
+    assert not after_polls(service(), [], failures("task: non-zero exit (1)")).ended
 
 
 def test_wait_ends_when_the_restart_policy_starts_no_more_tasks() -> None:

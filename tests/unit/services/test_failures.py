@@ -89,7 +89,7 @@ def test_newest_task_is_quoted_with_its_health_check():
         progress(app, [old_version, older, task(app, 2, "complete")], NODES),
         Health("pg_isready", "exit code 2: no response"),
         None,
-        offers_rollback=True,
+        rollback_subject="service=app",
     )
     assert report[1:5] == [
         "  Cause:   node1: exit code 0, or stopped as unhealthy",
@@ -97,7 +97,7 @@ def test_newest_task_is_quoted_with_its_health_check():
         "  Output:  exit code 2: no response",
         "  Serving: 1 old and 0 new of 1 tasks",
     ]
-    assert report[-1] == "  Next:    docker service rollback app"
+    assert report[-1].endswith("meshwork.swarm.rollback -e service=app")
 
 
 def test_failure_of_an_earlier_update_is_not_quoted():

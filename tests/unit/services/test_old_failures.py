@@ -183,6 +183,30 @@ def test_the_retry_of_a_release_that_never_worked_fails_at_once(swarm):
     assert swarm.run(HOTFIX, BAD, **DEPLOY)["failed"] and swarm.seconds < 20
 
 
+def test_a_crash_loop_that_began_with_a_release_changes_nothing(swarm):
+    swarm.engine.managed().failing["bad:1"] = 1
+    assert swarm.run(BAD)["failed"]
+    result = swarm.run(BAD)
+    assert (result["failed"], result["changed"]) == (True, False) and swarm.seconds < 20
+
+
+def test_a_release_that_recovers_during_this_wait_is_verified(swarm, monkeypatch):
+    swarm.engine.managed().failing["bad:1"] = 1
+    assert swarm.run(BAD)["failed"]
+    (task,), runs_at = swarm.tasks("bad:1"), swarm.run_module.clock.now + 3
+    get = swarm.engine.get
+
+    def get_with_recovery(*arguments, **options):
+        if swarm.run_module.clock.now >= runs_at:
+            documents.start_task(task, None)
+        return get(*arguments, **options)
+
+    monkeypatch.setattr(swarm.engine, "get", get_with_recovery)
+
+    assert [step["action"] for step in swarm.run(BAD)["steps"]] == ["check"]
+    assert not swarm.run(BAD)["changed"]
+
+
 def test_a_task_that_only_waits_undoes_no_rollback(swarm):
     assert not swarm.run(WEB)["failed"]
     result = swarm.run(HOTFIX, _only_waits=True)

@@ -137,7 +137,7 @@ def test_the_good_release_is_not_rolled_back_to_the_stuck_one(shop):
     shop.has_database = False
     result = shop.deploy("1")
     assert result["failed"] and shop.running() == {"web": "1"}
-    assert "docker service rollback" not in str(result["failures"])
+    assert "meshwork.swarm.rollback" not in str(result["failures"])
 
 
 @pytest.mark.parametrize(("tag", "served"), [("2", "2"), ("crash", "1"), ("bad", "1")])
@@ -156,7 +156,7 @@ def test_the_outage_from_another_client_does_not_excuse_a_canceled_release(shop)
 def test_the_failure_of_a_stuck_release_names_its_timeout_and_offers_the_rollback(shop):
     shop.on_failure, shop.options = "fail", {"_timeout_name": "stacks_wait_timeout"}
     result = shop.deploy("stuck")
-    assert result["failures"]["shop_web"][-1] == "  Next:    docker service rollback shop_web"
+    assert result["failures"]["shop_web"][-1].endswith("meshwork.swarm.rollback -e stack=shop")
     assert "Timed out after 2 s" in result["msg"] and "stacks_wait_timeout" in result["msg"]
 
 

@@ -32,8 +32,9 @@ def newly_placed(steps: Sequence[Step], found: Services) -> list[Step]:
     for step in steps:
         if step.action == "create":
             placing.append(step)
-        elif step.action == "update" and has_new_placement(current[step.name], step.call.body):
-            if has_new_placement(found.worked.get(step.name), step.call.body):
+        elif step.action == "update":
+            earlier = (current[step.name], found.worked.get(step.name))
+            if all(has_new_placement(spec, step.call.body) for spec in earlier):
                 placing.append(step)
     return placing
 

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Any
@@ -40,12 +39,8 @@ from .service_progress import STARTS_WITHIN, Progress
 ENDED_STATES = FAILED_STATES | {"complete", "shutdown", "remove"}
 LONG_DELAY = 300 * SECOND
 """A run does not wait for the next attempt of a periodic job with such a delay."""
-LASTING = re.compile(
-    "No such image|pull access denied|manifest unknown|no matching manifest|failed to resolve reference.*(not found|authorization failed)"
-    "|unauthorized|no basic auth credentials|invalid mount config|executable file not found|exec: .*: no such file|unable to find user"
-    "|toomanyrequests|429 Too Many Requests|volume name is too short|invalid characters for a local volume name"
-)
-"""Errors of tasks that repeat on the same node. Before Engine 29, each failed pull ends in "No such image"."""
+START_FAILED = "starting container failed"
+"""How the error of a task begins whose container exists, and whose program has not run (moby: controller.Start)."""
 _ENDLESS = "; Docker restarts the job without end, in spite of its restart_policy. To stop it, change or remove the job"
 _STAGES = {
     **dict.fromkeys(("new", "allocated", "pending"), "pending"),
@@ -139,12 +134,12 @@ def _attempts(
     """Return the fields of Progress about single tasks. `own` are the tasks of the newest spec, `ends` those that can explain a failure."""
     refused = [task for task in own if _refused(task)]
     started = [task for task in own if task["Status"]["State"] in ("running", "complete")]
-    if is_global(service):
-        # such a task cannot move to another node
-        started_nodes = slots(service, started)
-        refused = [task for task in refused if task.get("NodeID") not in started_nodes]
+    started_slots = slots(service, started)
+    refused = [task for task in refused if slot(service, task) not in started_slots]
+    if is_global(service) or any(map(_start_has_failed, refused)):
         nodes = 1
     elif started:
+        # Docker moves a rejected task, and a node has what it needs
         refused = []
     last = last_created(ends)
     waiting = [task for task in own if _stage(task) not in ("", "started")]
@@ -176,7 +171,12 @@ def _has_stuck_task(tasks: Sequence[Document], clock: float | None) -> bool:
 
 
 def _refused(task: Document) -> bool:
-    return has_failed(task) and bool(LASTING.search(str(task["Status"].get("Err") or "")))
+    """Return whether the Engine could not prepare or start the container of a task."""
+    return _start_has_failed(task) or (task["Status"]["State"] == "rejected" and not was_canceled(task))
+
+
+def _start_has_failed(task: Document) -> bool:
+    return has_failed(task) and str(task["Status"].get("Err")).startswith(START_FAILED)
 
 
 def _waiting(task: Document, node_names: Mapping[str, str]) -> str:

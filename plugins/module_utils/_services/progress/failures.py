@@ -56,7 +56,7 @@ def with_old_failure(found: Progress, history: Mapping[str, Any], now: float) ->
     repeats = max(Counter(seen["failed"].values()).values(), default=0)
     crashes = max(Counter(slot for task, slot in seen["failed"].items() if task not in seen["earlier"]).values(), default=0)
     # a task that never becomes healthy is starting nearly all the time
-    is_looping = crashes >= CRASH_LOOP or (repeats > 1 and "unhealthy" in found.failure)
+    is_looping = crashes > 1 or (repeats > 1 and "unhealthy" in found.failure)
     is_idle = repeats > 0 and not (found.is_trying or found.monitored)
     if now - history["progress"] < RECOVERY_SECONDS or not (found.unplaced or is_looping or is_idle):
         return found
@@ -130,7 +130,7 @@ def can_be_unhealthy(found: Progress) -> bool:
 
 
 def failure_report(
-    found: Progress, health: Health | None, after_rollback: Progress | None, shows_logs: bool = False, offers_rollback: bool = False
+    found: Progress, health: Health | None, after_rollback: Progress | None, shows_logs: bool = False, rollback_subject: str = ""
 ) -> list[str]:
     """Return the lines about a service that has failed.
 
@@ -162,8 +162,8 @@ def failure_report(
     if found.canceled and found.updating in ("paused", "rollback_completed"):
         again = "deploy the same release again" if rolled_back else f"docker service update --detach {found.name}"
         rows.append(("Next", f"{again}   (Docker has canceled the start of the task itself)"))
-    if offers_rollback and not rolled_back:
-        rows.append(("Next", f"docker service rollback {found.name}"))
+    if rollback_subject and not rolled_back:
+        rows.append(("Next", f"ansible-playbook -i INVENTORY meshwork.swarm.rollback -e {rollback_subject}"))
     if found.failed_before and after_rollback is None:
         rows.append(("Note", "It did not run before this run either, and the run has not changed it."))
     if after_rollback is not None:
@@ -201,6 +201,8 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited:
         steps = [logs]
+    elif found.refused and "sysctl" in found.failure:
+        steps.append("if the sysctl is one of the host, move it to `host_sysctls`")
     elif found.health:
         steps = [logs, _slow_start("the wait timeout", rolled_back)]
     if found.health and not has_health and not rolled_back:

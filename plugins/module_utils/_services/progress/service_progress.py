@@ -35,8 +35,8 @@ class Progress:
     `running` counts only tasks of the newest spec. For a job, it counts the completed tasks, and `ended` is set if no more will.
     `stages` describes the tasks that start. `failed` is the number of slots (or nodes) with a failed task and no running one.
     `monitored` tasks run, but count only after at most `monitor_left` seconds. `waiting` has the state and the node of each task
-    that starts. `exited` is the last task whose container has ended. `refused` has the node of each task that could not start for a
-    lasting reason, by ID, if no task has started. `nodes` is the number of nodes on which Docker can try it.
+    that starts. `exited` is the last task whose container has ended. `refused` has the node of each task that the Engine could
+    not start, by ID. `nodes` is the number of nodes that are worth a try.
 
     `completed` tasks of a one-shot service count as running. `old` tasks of an earlier spec still run, and `moved` ones have an earlier
     placement. `tasks` has the slot of each task of the newest spec by ID, `active` the IDs of those that start or run, and `failures` of

@@ -15,10 +15,9 @@ from ..._base.core.item import Item
 from ..._base.core.plan import Step
 from ..._base.core.table import Document, dig
 from ..._base.engine.releases import subject_of
-from ..endpoints.stopped import IS_STOPPED, WAS_STOPPED
+from ..endpoints.stopped import IS_STOPPED
 from ..http_checks.answers import FAILED, Answer, Baseline, read_answers
 from ..http_checks.model import check_labels
-from ..local_data.data_steps import correction_of_rollback
 from ..planner.fingerprints import Earlier, changed_options, patch_to, private_fields
 from ..progress.port_answers import new_ports
 from ..progress.read import ServiceList
@@ -237,12 +236,17 @@ class Verification:
                 specs[name] = None if same_release(previous, service["Spec"]) else previous
         return specs
 
-    def is_cli_rollback_safe(self, name: str) -> bool:
-        """Return whether `docker service rollback` restores the last working spec of a service, without harm to its data."""
-        service = self._services.get(name, {})
-        if service.get("PreviousSpec") in (None, service.get("Spec")) or WAS_STOPPED in service or self.ways_back([name]):
-            return False
-        return correction_of_rollback(service) is None
+    def rollback_subject(self, name: str) -> str:
+        """Return with which option the playbook rollback undoes the last update of a service, such as "stack=shop"; "" if it does not."""
+        service = self._services.get(name)
+        # a restart and a scale are no release
+        if not service or not changed_options(service.get("PreviousSpec") or service["Spec"], service["Spec"]):
+            return ""
+        history = self._swarm.of_service(name)
+        member = history.member(name)
+        if member.before is None or history.runs(name, member.before) or not history.runs(name, member.after):
+            return ""
+        return subject_of(service).replace(" ", "=")
 
     def unverified(self) -> dict[str, Unverified]:
         """Return the unverified releases that the run judges.

@@ -52,7 +52,7 @@ def apply_results(run: Rollout) -> Mapping[str, Any]:
     # the Engine can be the reason for the failure
     with suppress(SwarmError):
         rolled_back = {service.name: service for service in run.progress(run.state.rolled_back)}
-    results = run.waiting.results(run.engine, run.here, run.state.released, rolled_back, run.verification.is_cli_rollback_safe)
+    results = run.waiting.results(run.engine, run.here, run.state.released, rolled_back, run.verification.rollback_subject)
     undone = run.waiting.undone(run.state.released)
     returned = [service.name for service in undone if service.updating.startswith("rollback")]
     failed = [service.name for service in undone]

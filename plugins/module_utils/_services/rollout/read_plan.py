@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ..._base.core.plan import Plan, Step, Wait
@@ -19,6 +20,7 @@ from ..releases.on_failure import ROLLBACKS, found_paused, requested_rollbacks
 from ..releases.rollback_all import mixed_releases
 from .apply_stops import record_steps
 from .read_awaited import with_waits
+from .read_log_drivers import missing_log_drivers
 from .work import Rollout
 
 
@@ -37,9 +39,17 @@ def plan_run(run: Rollout, found: Services) -> Plan[Services]:
     steps += _planned_rollbacks(run, found, {step.name for step in steps})
     released = [step.name for step in steps if not isinstance(step.call, (NewCredentials, ContentRemoval, Wait))]
     checks = run.verification.steps([*released, *run.state.rolled_back])
+    with_step = {*released, *(step.name for step in checks), *run.state.changed, *run.state.taken}
+    steps += _without_failing(run, checks)
     if not run.assumed:
-        checks += record_steps(run, {*released, *(step.name for step in checks), *run.state.changed, *run.state.taken})
-    return with_waits(run, replace(plan, steps=run.others.without_changed([*steps, *checks])))
+        steps += record_steps(run, with_step)
+    return with_waits(run, replace(plan, steps=run.others.without_changed(steps)))
+
+
+def _without_failing(run: Rollout, checks: Sequence[Step]) -> list[Step]:
+    """Return the checks of unverified releases that can pass, or that roll back. One whose tasks fail is an old failure like any other."""
+    failing = {service.name for service in run.progress([step.name for step in checks]) if service.is_failing}
+    return [step for step in checks if step.impact or step.name not in failing]
 
 
 def _planned_rollbacks(run: Rollout, found: Services, changing: set[str]) -> list[Step]:
@@ -57,6 +67,7 @@ def _planned_rollbacks(run: Rollout, found: Services, changing: set[str]) -> lis
 def examine(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
     """Return the plan that the run applies, with what only its steps make worth asking."""
     if not run.assumed:
+        plan = replace(plan, problems=(*plan.problems, *missing_log_drivers(run, plan.steps)))
         plan = run.images.tested(run.requested, plan)
         run.cutovers.note_old_tasks(plan.steps, run.listed)
     if run.checking and not plan.problems:

@@ -187,9 +187,12 @@ class Waiting:
         ]
 
     def results(
-        self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress], can_roll_back: Callable[[str], bool]
+        self, engine: Engine, here: str, updated: Collection[str], rolled_back: Mapping[str, Progress], subject_of: Callable[[str], str]
     ) -> dict[str, Any]:
-        """Return the results `logs` and `failures`. Only the node `here` shows the health checks of its containers."""
+        """Return the results `logs` and `failures`. Only the node `here` shows the health checks of its containers.
+
+        `subject_of` returns the option of the playbook rollback for a service.
+        """
         own = [service for service in self.undone(updated) if not service.overruled]
         failed = sorted(own, key=lambda service: not service.failure)[:SHOWN_FAILURES]
         reports = {}
@@ -198,8 +201,9 @@ class Waiting:
             health = self._health(engine, service, service.exited, here) if can_be_unhealthy(service) else None
             if service.health and not (health and health.output):
                 health = service.health
-            offers_rollback = (service.name in updated or bool(service.old)) and not service.job and can_roll_back(service.name)
-            reports[service.name] = failure_report(service, health, rolled_back.get(service.name), self._shows_logs, offers_rollback)
+            is_release = (service.name in updated or bool(service.old)) and not service.job
+            subject = subject_of(service.name) if is_release else ""
+            reports[service.name] = failure_report(service, health, rolled_back.get(service.name), self._shows_logs, subject)
         summaries = {str(service): service.summary for service in failed if not service.monitored}
         # another node does not know what to hide
         unread = _unread_health([service for service in failed if not self._has_secret_check(service)], here)

@@ -120,6 +120,9 @@ ERRORS: Mapping[str, Cause] = {
     r"[Nn]o such image|pull access denied|manifest unknown|manifest for|repository does not exist|failed to resolve reference": Cause(
         "F111", "the node does not have the image, and cannot pull it", "Correct the image. For a private registry, set `swarm_registries`"
     ),
+    r'sysctl "([^"]+)" is not in a separate kernel namespace': Cause(
+        "F110", "a container cannot set the sysctl {0}", "Move it from `sysctls` of the service to `host_sysctls`", True
+    ),
     rf"{_IN_CONTAINER}{_MISSING}": Cause("F110", "the image has no program {0}", PROGRAM, True),
     rf'{_IN_CONTAINER}exec: "([^"]+)": (?:permission denied|is a directory)': Cause(
         "F110", "{0} in the container is not executable", PROGRAM, True

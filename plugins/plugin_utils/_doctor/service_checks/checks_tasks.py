@@ -225,7 +225,9 @@ def _paused(cluster: Cluster, service: Document) -> Case:
     seen = f"its {action} is paused. {_count(cluster, service)}" + (f", {old} with the earlier definition" if old else "")
     if failed and failed[0]["error"]:
         seen += f". A new task has failed on {cluster.host_name(failed[0]['node'])}: {failed[0]['error']}"
-    back = f"`docker service rollback {name}` restores the earlier definition" if action == "update" else "Then update the service again"
+    back = "Then update the service again"
+    if action == "update":
+        back = f"The playbook rollback undoes a deploy, and `docker service rollback {name}` an update of the docker CLI"
     if found is None:
         found = Cause("", f"{UNKNOWN}. The swarm no longer has the task that has failed", "Update the service again")
     return _case(cluster, service, Cause("F121", found.text, f"{found.fix}. {back}", True), seen, ())

@@ -27,8 +27,9 @@ from ....module_utils._services.http_checks.model import LABEL, Check, collect_c
 from ..._model.run import Run
 from ..._model.variables import Variables
 from ..._results.common import SITE_PLAN
-from ..._results.objects import CHECKS_NOTES
+from ..._results.objects import CHECKS_NOTES, SERVICES_AWAITED, STACKS_AWAITED
 from ..._results.operations import MOVE_VOLUME_NEXT
+from ..._stacks.failed_release import read_release
 from ..exclusive import prune_follows
 
 DEFAULT_TIMEOUT = 120
@@ -149,8 +150,23 @@ def answers_for_all(run: Run) -> bool:
     return is_last and run.changes_swarm and run.selects("services") and run.selects("stacks")
 
 
+def old_failures(run: Run) -> set[str]:
+    """Return the unchanged services that have failed their wait. That is their fault, so nothing waits for their ports and checks."""
+    files = run.result(SITE_PLAN).get("_includes", ()) if run.in_site else ()
+    failed = set()
+    for role, result in (("services", SERVICES_AWAITED), ("stacks", STACKS_AWAITED)):
+        if {"role": role, "tasks": "await"} in files:
+            failed.update(read_release(run.result(result)).failed)
+    return failed
+
+
 def checked_services(run: Run) -> list[str]:
-    """Return the services for whose checks a release answers. In `site`, `swarm_checks` can also name those of other plays."""
+    """Return the services for whose checks a release answers."""
+    return sorted(set(_services_of_release(run)) - old_failures(run))
+
+
+def _services_of_release(run: Run) -> list[str]:
+    """Return the services that a release is about. In `site`, `swarm_checks` can also name those of other plays."""
     if is_role_release(run):
         return role_services(run)
     if run.selection:

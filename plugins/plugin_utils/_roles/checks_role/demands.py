@@ -11,7 +11,7 @@ from ....module_utils._services.http_checks.answers import FAILED, PASSED
 from ....module_utils._services.http_checks.check_results import CheckResults, with_owners
 from ....module_utils._services.releases.release import Release
 from ..._model.run import Run
-from .answers import defined_services, defined_stacks, switch_options, url_checks
+from .answers import defined_services, defined_stacks, old_failures, switch_options, url_checks
 
 
 def demanding_note(run: Run, note: CheckResults, release: Release) -> CheckResults:
@@ -46,6 +46,8 @@ def _own_checks(run: Run, note: CheckResults, release: Release) -> set[str]:
         paused = {name for name in note.stopped if replicas.get(name) is None or (replicas[name] and not is_applied)}
         paused.difference_update(release.started)
         own -= {name for name, check in urls.items() if check.owners(note.stacks or {}) & paused}
+    failed = old_failures(run)
+    own -= {answer.name for answer in with_owners(note.answers, urls, stacks) if answer.service in failed}
     return own - {answer.name for answer in note.answers if answer.state == PASSED}
 
 
