@@ -146,7 +146,7 @@ class CheckedStack:
     def deploy(self, tag: str) -> Json:
         self._file.write_text(yaml.safe_dump({"services": self.services}))
         stack = {"name": "shop", "files": [str(self._file)], "env": {"TAG": tag}, "on_failure": self.on_failure, "check_image": False}
-        options = {"docker_host": "tcp://127.0.0.1:9", "wait_timeout": 2, "_inventory_stacks": ["shop"], **self.options}
+        options = {"docker_host": "tcp://127.0.0.1:9", "wait_timeout": 2, "_stack_owners": {"shop": "inventory"}, **self.options}
         request = load_stacks({"stacks": [{**stack, **self.entry}], **options})
         self.plans = despite_elections(lambda: plan_modules(request.entries))
         assert [*request.problems, *(problem for plan in self.plans.values() for problem in plan["problems"])] == []

@@ -3,18 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A `Run` for the functions that decide, without a play."""
 
-from collections.abc import Mapping, Sequence
+import os
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+import yaml
 from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar
+from ansible.template import Templar, trust_as_template
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership.model import Membership, show_membership
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.templates import UNKNOWN
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Inventory, Run
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.site import Site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_reports
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import with_replacements
 
 HOST = {"clock": 1.0, "clock_offset": 0.0, "address_here": True, "address_interface": "eth0", "manager_addr": "", "manager_addr_here": None}
 
@@ -36,9 +36,14 @@ def site(hosts: Mapping[str, Mapping[str, Any]], groups: Mapping[str, Sequence[s
     return Site({"all": list(hosts), **(usual if groups is None else groups)}, variables_of, next(iter(hosts)))
 
 
-def inventory_with(**variables: Any) -> Inventory:
+def inventory_with(**variables: Any) -> Callable[[str], Mapping[str, Any]]:
     """An inventory that gives each host only these variables. The others of a run are from a play or from `-e`."""
-    return Inventory(lambda _host: variables, lambda raw: with_replacements(Templar(DataLoader(), dict(raw)), lambda _part: UNKNOWN))
+    return lambda _host: variables
+
+
+def written_in(file: str, value: Any) -> Any:
+    """A value as Ansible loads it from this file, which need not exist."""
+    return DataLoader().load(trust_as_template(yaml.safe_dump(value)), file_name=os.path.abspath(file))
 
 
 def run_of(hosts: Mapping[str, Mapping[str, Any]], host: str = "", common: Mapping[str, Any] | None = None, **options: Any) -> Run:

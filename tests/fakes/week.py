@@ -55,7 +55,7 @@ class App:
         self._file.write_text(yaml.safe_dump(self.compose))
         last = last_deploy_of("app", read_releases(self.engine, details=False), list(given))
         entry = {**self.entry, "env": {**self.env, **given}, LAST_DEPLOY: last}
-        return load_stacks({"stacks": [entry], "_inventory_stacks": ["app"], **OPTIONS})
+        return load_stacks({"stacks": [entry], "_stack_owners": {"app": "inventory"}, **OPTIONS})
 
     def apply(self, request: StackRequest) -> Json:
         plans = plan_modules(request.entries) if not request.problems else {}

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 
-from plays.scenarios import TREE, VERSION_1, Stage, play_scenario
+from plays.scenarios import LAST, TREE, VERSION_1, Stage, play_scenario
 
 pytestmark = [pytest.mark.playbook, pytest.mark.programs("unshare", "nsenter", "ip", "nft", "iptables-nft", "ipset")]
 SHORT = {"name": "admin", "image": "admin:1"}
@@ -69,3 +69,36 @@ def test_a_swarm_is_taken_over_without_a_loss_and_then_follows_each_deleted_line
     assert not code and set(services) == {"admin", "shop_web"}, text[-2000:]
     code, text, _services = runs["drift"]
     assert code and "mounts (/hostetc removed)" in text, text[-2000:]
+
+
+def own_project(stage: Stage) -> dict[str, Any]:
+    """The role site with group_vars beside the playbook, the role of an application, and a play with its own `vars`."""
+    stage.use(LAST)
+    with stage.hosts(workers=()):
+        engine = stage.swarm.engines["node1"]
+
+        def play(*variables: str) -> tuple[int, str, dict[str, Any]]:
+            def entries(name: str) -> dict[str, Any]:
+                return {"swarm_services": [{"name": name, "image": "web:1", "env": dict.fromkeys(variables, "1")}]}
+
+            stage.write("group_vars/swarm.yml", entries("admin"))
+            stage.write("roles/blog/meta/main.yml", {"dependencies": [{"role": "meshwork.swarm.services", "vars": entries("blog")}]})
+            shop = {"hosts": "swarm", "vars": entries("shop"), "roles": ["meshwork.swarm.services"]}
+            plays = [{"hosts": "swarm", "roles": ["meshwork.swarm.site", "blog"]}, shop]
+            ended = stage.play(plays, {"swarm_settings": BARE["swarm_settings"]})
+            services = {service["Spec"]["Name"]: copy.deepcopy(service) for service in engine.get("/services")}
+            return ended.returncode, " ".join(ended.output.split()), services
+
+        runs = {"before": play("DEBUG", "TZ")}
+        stage.use()
+        return {**runs, "takeover": play("DEBUG", "TZ"), "deletion": play("TZ")}
+
+
+def test_a_team_deletes_a_line_in_each_place_of_its_own_project() -> None:
+    runs = play_scenario(TREE, own_project)
+    assert [text[-2000:] for code, text, _services in runs.values() if code] == []
+    assert runs["takeover"][2] == runs["before"][2]
+    _code, text, services = runs["deletion"]
+    found = {name: service["Spec"]["TaskTemplate"]["ContainerSpec"]["Env"] for name, service in services.items()}
+    assert found == {"admin": ["TZ=1"], "blog": ["TZ=1"], "shop": ["TZ=1"]}
+    assert "inventory lacks" not in text and "WARNING" not in text, text[-2000:]

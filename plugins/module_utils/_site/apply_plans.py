@@ -84,8 +84,15 @@ def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping
 
 def _containers(engine: Any) -> Iterator[Json]:
     """Yield the containers that this collection created, as `read_owners` does. A host can have any others."""
+    from .._services.containers.read_owners import read_taken_over
+    from .._services.containers.whole import container_definer
+
+    taken_over = read_taken_over() if engine.on_this_host else {}
     for document in engine.get("/containers/json", {"all": "true"}) or ():
+        if not owned(document.get("Labels") or {}):
+            continue
         # the other names are links of other containers
-        names = [name[1:] for name in document.get("Names") or () if name.count("/") == 1]
-        if owned(document.get("Labels") or {}):
-            yield from ({"kind": "container", "name": name, "object": name, "stack": "", "team": "", "is_ours": True} for name in names)
+        for name in [name[1:] for name in document.get("Names") or () if name.count("/") == 1]:
+            owner = container_definer(name, document["Id"], document["Labels"], taken_over).owner
+            owners = [owner] if owner else []
+            yield {"kind": "container", "name": name, "object": name, "stack": "", "team": "", "is_ours": True, "owners": owners}

@@ -76,6 +76,13 @@ class At(NamedTuple):
         return where(self.value) if self.outer is None else where({self.key: self.value}, self.key) or self.outer.where()
 
 
+class Written(NamedTuple):
+    """Where the `name` of an entry is written. `file` is empty if Ansible does not know it."""
+
+    file: str
+    is_from_template: bool
+
+
 class Reader:
     """Each method returns plain data, or INVALID after it has added a problem. `family` is for a list of secrets or configs.
 
@@ -85,6 +92,7 @@ class Reader:
     def __init__(self, template: Callable[[Any], Any], family: Family | None, only: Collection[str] | None = None) -> None:
         self._only = only
         self.problems: list[str] = []
+        self.entries: dict[str, Written] = {}
         self._sources = Sources()
         self._templates = Templates(template, self._sources)
         self._family = family
@@ -255,7 +263,16 @@ class Reader:
                 found += [self._read(At(long_form, 0, entry, True), element, option) for long_form in long_forms]
             else:
                 found.append(self._read(entry, element, option))
+                self._note_entry(entry, found[-1])
         return [value for value in found if value is not INVALID]
+
+    def _note_entry(self, at: At, value: Any) -> None:
+        """Keep the place of an entry of the variable itself. The filter `combine` gives a mapping the origin of its defaults."""
+        if at.depth != 1 or not isinstance(value, dict) or not isinstance(value.get("name"), str):
+            return
+        keys = at.value if isinstance(at.value, dict) else ()
+        found = origin(next((key for key in keys if key == "name"), at.value))
+        self.entries[value["name"]] = Written((found and found.path) or "", at.final)
 
     def _is_selected(self, entry: At) -> bool:
         """Return whether the run selects an entry. A folder has a path in place of a name."""

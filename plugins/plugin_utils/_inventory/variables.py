@@ -5,7 +5,7 @@
 """The variables of the inventory, and the parser of their values."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import PurePath
 from typing import Any
 
@@ -32,7 +32,7 @@ from .._compose.options import stack_options
 from .._runtime.known_secrets import learn_contents
 from .facts import OF_ALL_HOSTS
 from .names import FORMER, PREFIX, meant_variable
-from .reader import TEXT, Reader, Spec
+from .reader import TEXT, Reader, Spec, Written
 from .source import located, where
 from .template_names import referenced_names
 from .templates import UNKNOWN
@@ -120,6 +120,8 @@ class Parsed:
     problems: tuple[str, ...]
     undefined: tuple[AnsibleError, ...] = ()
     """The errors of the templates that use something undefined."""
+    entries: Mapping[str, Written] = field(default_factory=dict, compare=False)
+    """The places of the entries of a list, by their names."""
 
 
 def parse_variable(
@@ -153,7 +155,7 @@ def parse_variable(
         problems = problems or _check_problems(name, value or (), raw)
         # no module validates them again before it sends them
         value = None if problems else value
-    return Parsed(value, tuple(dict.fromkeys(problems)), undefined=tuple(undefined))
+    return Parsed(value, tuple(dict.fromkeys(problems)), tuple(undefined), reader.entries)
 
 
 def _check_problems(name: str, entries: Sequence[Mapping[str, Any]], raw: Any) -> list[str]:

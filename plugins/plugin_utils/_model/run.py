@@ -96,15 +96,6 @@ class OwnPlay:
 
 
 @dataclass(frozen=True)
-class Inventory:
-    """The inventory without plays, roles, tasks and `-e`."""
-
-    variables_of: Callable[[str], Mapping[str, Any]]
-    template_with: Callable[[Mapping[str, Any]], Callable[[Any], Any]]
-    """Returns what evaluates templates with these variables. It puts a placeholder where one is missing."""
-
-
-@dataclass(frozen=True)
 class Run:
     """One task on one host. `host` is the one on which its module runs.
 
@@ -136,8 +127,8 @@ class Run:
     """Returns false if the plays of the command line certainly lack the role prune."""
     skipped_calls: Callable[[], str] = str
     """Returns why a failure in any play so far can have skipped a call of our roles, and its fix. Empty if none has."""
-    inventory: Inventory | None = None
-    """None if all variables are those of the inventory."""
+    inventory: Callable[[str], Mapping[str, Any]] | None = None
+    """Returns the variables of a host without those of plays, roles, tasks and `-e`. None if all variables are those of the inventory."""
 
     @property
     def own(self) -> Variables:

@@ -17,6 +17,7 @@ from ...module_utils._base.core.table import Json
 from .._compose.convert import Stack
 from .._inventory.facts import find_fact_use, has_facts
 from .._inventory.names import PREFIX, common_default
+from .._inventory.reader import Written
 from .._inventory.source import located
 from .._inventory.templates import explain
 from .._inventory.variables import VARIABLES, Parsed, parse_variable, where
@@ -224,6 +225,12 @@ class Variables:
         value = self._parsed[source].value
         return spec.get("default") if value is None else value
 
+    def entries_of(self, name: str) -> Mapping[str, Written]:
+        """Return where each entry of a list is written."""
+        self.value(name)
+        parsed = self._parsed.get(self.source(name))
+        return parsed.entries if parsed else {}
+
     def only(self, name: str) -> Collection[str] | None:
         """Return the names of the entries of a list that the run is limited to. None for all."""
         return None
@@ -295,7 +302,7 @@ class Variables:
         problems = [located(where(self.raw, name), text) if text.startswith(name) else text for text in parsed.problems]
         if problems:
             problems = self._with_cause(name, parsed, problems)
-        return Parsed(with_empty_options(name, parsed.value), tuple(problems))
+        return Parsed(with_empty_options(name, parsed.value), tuple(problems), entries=parsed.entries)
 
 
 def ignore_problem(name: str, role: str, running: Collection[str]) -> str:

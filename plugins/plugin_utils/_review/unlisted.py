@@ -2,11 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the swarm has and the inventory lacks. No run removes it without `exclusive`, but an object of ours counts as drift."""
+"""What the swarm has and the inventory lacks. No run removes it without `exclusive`, but an object of ours counts as drift.
 
-from collections.abc import Iterator
+The objects of other owners, such as the role of an application, are left out.
+"""
+
+from collections.abc import Iterator, Sequence
 
 from ...module_utils._base.core.table import Json
+from ...module_utils._services.spec.takeover import INVENTORY
+from .._model.owners import entry_owners, variable_owner
 from .._model.run import Run
 from .._plan.kept import left_keys_of_site
 from .._results.common import SITE_HOST_PLAN
@@ -32,12 +37,13 @@ def _of_host(run: Run, host: str) -> dict[Key, bool]:
     """Return whether each object is drift. A stack without an entry stands for all its objects."""
     own = run.site[host]
     reported = own.result(SITE_HOST_PLAN).get("_unlisted", ())
+    owners = _own_owners(run, host, reported)
     teams = {entry["team"] for entry in reported} - {""}
     if teams:
         # a team without an entry in the inventory deploys from another play, unless its last entry was deleted
-        teams.difference_update(entry["team"] for entry in reported if entry.get("of_inventory"))
+        teams.difference_update(entry["team"] for entry in reported if entry["kind"] == "service" and owners.intersection(entry.get("owners", ())))
         teams.difference_update(entry.get("team") for entry in present([*own.services_list, *own.stacks_list, *own.stack_services]))
-    ours, of_teams, found = set(), set(), []
+    ours, of_teams, of_others, found = set(), set(), set(), []
     for entry in reported:
         key = (entry["kind"], entry["name"], host if entry["kind"] == "container" else "")
         if entry["stack"] and entry["stack"] not in names(own.stacks_list):
@@ -50,4 +56,26 @@ def _of_host(run: Run, host: str) -> dict[Key, bool]:
             ours.add(key)
         if entry["team"] in teams:
             of_teams.add(key)
-    return {key: key in ours - of_teams for key in found}
+        # a stack stays ours if another owner only uses its network
+        if _is_of_others(entry, owners) and (key[0] != "stack" or entry["kind"] == "service"):
+            of_others.add(key)
+    return {key: key in ours - of_teams for key in found if key not in of_others}
+
+
+def _own_owners(run: Run, host: str, reported: Sequence[Json]) -> set[str]:
+    """Return the inventory, and the other owners of the lists that this run has."""
+    owners = {INVENTORY}
+    variables = set()
+    for entry in reported:
+        if _is_of_others(entry, owners):
+            variables.update(["containers_list"] if entry["kind"] == "container" else ["services_list", "stacks_list"])
+    for variable in variables:
+        owners.update(entry_owners(run, host, variable).values())
+        # the last entry can be gone
+        owners.add(variable_owner(run, host, variable))
+    return owners
+
+
+def _is_of_others(entry: Json, owners: set[str]) -> bool:
+    """Return whether another owner has defined an object, or a service that uses it."""
+    return not owners.issuperset(entry.get("owners", ()))

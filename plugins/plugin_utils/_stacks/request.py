@@ -18,7 +18,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from ...module_utils._services.spec.image_names import with_references
 from ...module_utils._services.spec.model import JOBS
-from ...module_utils._services.spec.takeover import INCOMPLETE, OTHER_STACK, PART, STACK
+from ...module_utils._services.spec.takeover import INCOMPLETE, PART, STACK, Definer
 from .._compose.convert import Stack, convert_project
 from .._compose.convert_service import normalized
 from .._compose.load import load_project
@@ -98,12 +98,12 @@ def load_stacks(options: Mapping[str, Any], template: Template | None = None, fi
 
 
 def _definer(entry: Json, context: ServicesContext) -> str:
-    """Return what the files of a stack may remove, as a value of takeover.py."""
+    """Return what the files of a stack may remove, as the `option` of a Definer."""
     if context.has_gap:
         return INCOMPLETE
-    if entry["name"] not in context.inventory_stacks:
-        return OTHER_STACK
-    return PART if entry.get("prune") is False else STACK
+    kind = PART if entry.get("prune") is False else STACK
+    consents = bool(entry.get("prune") or entry["prune_settings"])
+    return Definer(kind, context.stack_owners.get(entry["name"], ""), consents).option
 
 
 def _with_unasked(entry: Json, unasked: Mapping[str, Json]) -> Json:
@@ -187,9 +187,7 @@ def _load_files(
     references = {normalized(image): reference for image, reference in image_references.items()}
     references.update(image_references)
     shared = {"team": entry["team"]} if entry.get("team") else {}
-    # these consent to the removal of each setting, so such a stack need not remember what its files have had
-    if entry[DEFINER] == INCOMPLETE or not (entry.get("prune") or entry["prune_settings"]):
-        shared["_defined_by"] = entry[DEFINER]
+    shared["_defined_by"] = entry[DEFINER]
     stack = replace(stack, services=tuple(with_stack_options(stack.services, entry)))
     if not entry["keep_previous"]:
         secrets = _with_option(stack.secrets, entry, "keep_previous")

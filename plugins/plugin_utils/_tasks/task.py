@@ -17,7 +17,7 @@ from ...module_utils._base.core.table import Json
 from .._inventory.module_options import long_forms
 from .._inventory.templates import UNKNOWN
 from .._model.call_variables import with_own_entries, with_those_of_play
-from .._model.run import SWARM_ROLES, Inventory, Run
+from .._model.run import SWARM_ROLES, Run
 from .._model.site import Site
 from .._model.tasks import ModuleTask
 from .._model.variables import Variables, role_variables
@@ -130,9 +130,6 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
             templars[host] = action._templar.copy_with_new_env(available_variables=raw)
         return templars[host]
 
-    def template_with(raw: Mapping[str, Any]) -> Callable[[Any], Any]:
-        return with_replacements(action._templar.copy_with_new_env(available_variables=raw), lambda _part: UNKNOWN)
-
     @functools.cache
     def below_extra(host: str) -> Variables:
         raw = variables_below_extra(action._task, host)
@@ -157,7 +154,7 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         skipped_calls=lambda: skipped_calls(action._task.get_loader()),
         can_call_prune=functools.cache(lambda: can_call_prune(action._task.get_loader())),
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
-        inventory=Inventory(functools.cache(functools.partial(inventory_alone, action._task)), template_with),
+        inventory=functools.cache(functools.partial(inventory_alone, action._task)),
     )
     return with_only_own_entries(action._task, limited(with_last_deploy(run, below_extra)))
 

@@ -64,7 +64,7 @@ class RoundTrip:
     def plan(self, engine: RecordedEngine) -> list[str]:
         """The steps with their impact, the problems and the warnings. The record of the takeover changes no object."""
         listed = self.variables["swarm_stacks"]
-        stacks = load_stacks({"stacks": listed, "_inventory_stacks": [stack["name"] for stack in listed]})
+        stacks = load_stacks({"stacks": listed, "_stack_owners": {stack["name"]: "inventory" for stack in listed}})
         entries = [{"name": str(n), "module": module, "options": options} for n, (module, options) in enumerate(self._entries(engine))]
         with patch.object(client, "Engine", lambda _host, _timeout: engine):
             plans = plan_modules([*entries, *stacks.entries]).values()

@@ -4,16 +4,17 @@
 
 """Nothing disappears without its owner or consent, for each origin of a variable, kind of thing, history and edit.
 
-Ansible resolves each origin once, with a marker in place of the value. The cells put their values there, and run in this process.
+Ansible resolves each origin once, with a marker in place of the value, and finds its file.
+The cells put their values there, and run in this process.
 """
 
 import json
 from dataclasses import replace
+from types import SimpleNamespace
 from unittest.mock import patch
 
 import pytest
 import yaml
-from ansible.template import trust_as_template
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
@@ -22,6 +23,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import role_settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory import owner_names
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.gaps import Gap
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model import removals
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
@@ -29,11 +31,12 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_r
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options, stacks_options
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import apply_stacks, load_stacks
 from fakes import containers
 from fakes.container_host import Host
 from fakes.playing import CHECKOUT
-from fakes.site import inventory_with
+from fakes.site import inventory_with, written_in
 
 from ..operations.test_changed_addresses import swarm
 
@@ -42,13 +45,17 @@ NAME, ORIGINAL, EDITED = "swarm_services", "original", "edited"
 PROBE = """
 import json, pathlib
 from ansible.plugins.action import ActionBase
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import origin
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run
 
 class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
         run = current_run(self, task_vars)
-        sides = {"task": run.own.raw, "inventory": run.inventory.variables_of(run.host)}
-        seen = {side: {name: raw[name] for name in ("swarm_services", "indirect") if name in raw} for side, raw in sides.items()}
+        sides = {"task": run.own.raw, "inventory": run.inventory(run.host)}
+        seen = {"sources": task_vars["ansible_inventory_sources"], "extra": str(pathlib.Path("extra.yml").resolve())}
+        for side, raw in sides.items():
+            names = [name for name in ("swarm_services", "indirect") if name in raw]
+            seen[side] = {name: [raw[name], origin(raw[name]) and origin(raw[name]).path] for name in names}
         pathlib.Path("seen.json").write_text(json.dumps({**seen, "has_gap": bool(run.removal_obstacle)}))
         return {}
 """
@@ -62,6 +69,8 @@ LAYOUTS = {
         "plays/roles/shop/vars/main.yml": {NAME: EDITED},
         "plays/roles/shop/tasks/main.yml": PLAY["tasks"],
     },
+    "vars_files": {"plays/play.yml": [{**PLAY, "vars_files": ["vars/shop.yml"]}], "plays/vars/shop.yml": {NAME: EDITED}},
+    "inventory file": {OF_INVENTORY: {"other": 1}, "inventory/more.yml": {"all": {"vars": {NAME: EDITED}}}},
     "-e": {"extra.yml": {NAME: EDITED}},
     "indirect": {OF_INVENTORY: {NAME: "{{ indirect }}", "indirect": ORIGINAL}, "plays/play.yml": [{**PLAY, "vars": {"indirect": EDITED}}]},
     "import": {"plays/play.yml": [{"import_playbook": "other.yml", "vars": {NAME: EDITED}}], "plays/other.yml": [PLAY]},
@@ -72,8 +81,10 @@ LAYOUTS = {
     "another inventory": {OF_INVENTORY: {"other": 1}},
 }
 """The files of each origin. None is a link without a target."""
-IN_SITE = ("inventory", "-e", "import", "skipped file", "misspelled host", "misspelled group", "another inventory")
-FIRST = {"task": {NAME: EDITED}, "inventory": {NAME: EDITED}, "has_gap": False}
+IN_SITE = ("inventory", "inventory file", "-e", "import", "skipped file", "misspelled host", "misspelled group", "another inventory")
+OF_INVENTORY_ORIGINS = ("inventory", "inventory file", "beside the playbook")
+OWNERS = (*OF_INVENTORY_ORIGINS, "play", "role", "vars_files", "indirect", "import")
+"""The origins that own their entries. Only those of the inventory own labels and keys."""
 FULL = ("A", "B")
 EDITS = {"omit": (), "shorten": ("A",), "replace": ("C",), "bare": None}
 """The parts that an edit leaves. A bare variable has its name, and no value."""
@@ -114,14 +125,21 @@ class Kind(Host):
     def edited(self, parts):
         return None if parts is None else self.value(parts)
 
-    def run_origin(self, seen, parts, in_site):
-        values = {ORIGINAL: self.value(FULL), EDITED: self.edited(parts), "{{ indirect }}": trust_as_template("{{ indirect }}")}
-        task, inventory = (
-            {name.replace(NAME, self.variable): values[marker] for name, marker in seen[side].items()} for side in ("task", "inventory")
-        )
-        play = None if in_site else OwnPlay(self.role_name)
-        run = replace(swarm("m1", {}, **task), planning=in_site, own_play=play, inventory=inventory_with(**inventory))
-        with patch.object(removals, "inventory_gaps", lambda _own: [Gap("host_vars/m1.yml", "")] if seen["has_gap"] else []):
+    def run_origin(self, seen, parts, way):
+        values = {ORIGINAL: self.value(FULL), EDITED: self.edited(parts), "{{ indirect }}": "{{ indirect }}"}
+        task, inventory = {"ansible_inventory_sources": seen["sources"]}, {}
+        for variables, side in ((task, "task"), (inventory, "inventory")):
+            for name, (marker, file) in seen[side].items():
+                variables[name.replace(NAME, self.variable)] = written_in(file, values[marker])
+        play = OwnPlay(self.role_name) if way == "role" else None
+        run = replace(swarm("m1", {}, **task), planning=way == "site", own_play=play, inventory=inventory_with(**inventory))
+        if way == "deploy":
+            selection = {"service": ["web"], "stack": ["shop"]}
+            run = replace(run, site=run.site.changed(lambda whole: Selected(whole, selection)), selection=selection)
+        with (
+            patch.object(removals, "inventory_gaps", lambda _own: [Gap("host_vars/m1.yml", "")] if seen["has_gap"] else []),
+            patch.object(owner_names, "context", SimpleNamespace(CLIARGS={"extra_vars": [f"@{seen['extra']}"]})),
+        ):
             self.role(run)
 
     def create_service(self, name, parts, labels):
@@ -189,7 +207,7 @@ class Stack(Kind):
 
     def role(self, run):
         if options := stacks_options(run):
-            self.module(options["stacks"], **{name: options.get(name) for name in ("_inventory_stacks", "_has_gap")})
+            self.module(options["stacks"], **{name: options.get(name) for name in ("_stack_owners", "_has_gap")})
 
     def parts(self):
         return {service["Spec"]["Name"].removeprefix("shop_") for service in self.engine.get("/services")} - {"D"}
@@ -249,12 +267,12 @@ def test_only_the_whole_inventory_removes_what_it_has_set(origins, run_module, t
     elif history == "version 1":
         things.module(things.value(FULL))
     elif history == "ours":
-        things.run_origin(FIRST, FULL, in_site=True)
+        things.run_origin(origins["inventory"], FULL, "site")
     assert things.parts() == (set() if history == "new" else set(FULL))
 
     before = things.parts()
     if origin != "module":
-        things.run_origin(origins[origin], parts, origin in IN_SITE)
+        things.run_origin(origins[origin], parts, "site" if origin in IN_SITE else "role")
     elif parts is not None:
         things.module(things.value(parts))
 
@@ -263,10 +281,39 @@ def test_only_the_whole_inventory_removes_what_it_has_set(origins, run_module, t
         assert things.parts() == before
     elif history == "new":
         assert things.parts() == (set() if origin == "another inventory" else set(parts))
-    elif (origin, history) == ("inventory", "ours") and not empties_stack:
+    elif origin in OF_INVENTORY_ORIGINS and history == "ours" and not empties_stack:
         assert things.parts() == set(parts)
     elif origin == "module" and kind in (Service, Container) and parts and (kind, history) != (Container, "cli"):
         # a dictionary that a task names is exact, but no task recreates the container of another tool unasked
         assert things.parts() == set(parts)
     else:
         assert things.parts() >= set(FULL)
+
+
+WAYS = [(kind, way) for kind in (Service, Stack, Container, Label, DaemonKey) for way in ("site", "role")]
+WAYS += [(Service, "deploy"), (Stack, "deploy")]
+
+
+@pytest.mark.parametrize("edit", ["shorten", "replace"])
+@pytest.mark.parametrize(("kind", "way"), WAYS)
+@pytest.mark.parametrize("origin", [*OWNERS, "-e"])
+def test_each_owner_deletes_its_own_line_in_each_way(origins, run_module, tmp_path, origin, kind, way, edit):
+    things, parts = kind(run_module, tmp_path), EDITS[edit]
+    things.run_origin(origins[origin], FULL, "site")
+    things.run_origin(origins[origin], parts, way)
+    owners = OF_INVENTORY_ORIGINS if issubclass(kind, Label) else OWNERS
+    if origin in owners and (kind, edit) != (Stack, "replace"):
+        assert things.parts() == set(parts)
+    else:
+        assert things.parts() >= set(FULL)
+
+
+@pytest.mark.parametrize("kind", [Service, Stack])
+@pytest.mark.parametrize(("old", "new"), [("play", "role"), ("role", "inventory"), ("inventory", "play"), ("play", "vars_files")])
+def test_a_moved_entry_deletes_a_line_after_one_run_that_deletes_none(origins, run_module, tmp_path, kind, old, new):
+    things = kind(run_module, tmp_path)
+    for origin, parts in ((old, FULL), (new, "A"), (new, FULL), (old, "A")):
+        things.run_origin(origins[origin], parts, "site")
+        assert things.parts() == set(FULL)
+    things.run_origin(origins[new], "A", "site")
+    assert things.parts() == {"A"}

@@ -37,7 +37,7 @@ def test_a_short_entry_never_strips_the_ports(play, run_module):  # noqa: F811
 def test_extra_variables_are_not_the_inventory(play):  # noqa: F811
     hosts = {"m1": Node("manager", variables={"swarm_services": [FULL]})}
     (options,) = options_of(play(playbook({"roles": [SERVICES]}), hosts, "-e", json.dumps({"swarm_services": [SHORT]})))
-    assert options["services"][0]["_defined_by"] == "other entry"
+    assert options["services"][0]["_defined_by"] == "entry:"
 
 
 def test_a_play_with_its_own_label_removes_none_of_the_inventory(play, run_module):  # noqa: F811

@@ -110,6 +110,14 @@ def refuses_a_ciphertext(trip: Trip) -> bool:
     return result["failed"] and not result["changed"] and "encrypted with SOPS" in result["msg"]
 
 
+def removes_a_setting_without_a_line(trip: Trip) -> bool:
+    engine = SchedulingEngine.with_three_nodes()
+    trip.apply(engine)
+    (spec,) = (service["Spec"] for service in engine.managed().services.values() if service["Spec"]["Name"] == "shop_web")
+    spec["Labels"]["hotfix"] = "1"
+    return not trip.apply(engine) and not any("hotfix" in service["Spec"]["Labels"] for service in engine.get("/services"))
+
+
 def can_be_repeated(trip: Trip) -> bool:
     trip.swarm.done.clear()
     return not trip.apply(trip.swarm) and not trip.swarm.done
@@ -169,6 +177,7 @@ TABLE = {
     "SSH stays open on other hosts": (keeps_ssh, NO_ENTRIES | {"modules": "A module sees only its own host."}),
     "secrets stay secret": (lambda trip: PASSWORD not in trip.done.output, {}),
     "a run can be repeated": (can_be_repeated, dict.fromkeys(NO_ENTRIES, "Each run is meant to replace the tasks.")),
+    "a deleted line is a change": (removes_a_setting_without_a_line, NO_ENTRIES | {"modules": "The task of a module owns nothing."}),
     "a removal is printed": (lambda trip: "remove service old" in trip.done.text, NO_ENTRIES | {"modules": "It returns its steps."}),
     "a misspelled variable": (reports_a_typo, NO_VARIABLES),
     "a guessed variable": (refuses_a_guess, NO_ENTRIES | NO_VARIABLES),

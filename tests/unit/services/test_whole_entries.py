@@ -13,8 +13,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import read, whole
 from fakes.container_host import Host
-from fakes.site import inventory_with, run_of
+from fakes.site import inventory_with, run_of, written_in
 
 WEB = {"name": "web", "image": "shop:1"}
 FULL = {**WEB, "publish": ["8081:8080"], "cap_add": ["NET_ADMIN"], "env": {"PASSWORD": "hunter2"}, "limits": {"memory": "64M"}}
@@ -38,6 +39,10 @@ class Swarm(Host):
     def play(self, entry, inventory=()):
         variable = f"swarm_{self.kind}"
         return self.run_entries({variable: [entry]}, own_play=OwnPlay(self.kind), inventory=inventory_with(**{variable: list(inventory)}))
+
+    def in_file(self, file, entry, check=False):
+        variables = {f"swarm_{self.kind}": written_in(file, [entry])}
+        return self.run_entries(variables, check, own_play=OwnPlay(self.kind), inventory=inventory_with())
 
     def task(self, entry):
         """This is also how the versions 1.x and the docker CLI leave an object."""
@@ -69,8 +74,17 @@ def either(request, swarm):
     return swarm
 
 
+@pytest.fixture
+def recording(either, monkeypatch, tmp_path):
+    """The module runs as root on the host of its Engine, where it can record the owners of containers."""
+    if either.kind == "containers":
+        monkeypatch.setattr(whole, "OWNERS_FILE", str(tmp_path / "owners.json"))
+        monkeypatch.setattr(read, "_taken_over", lambda _engine: read.read_taken_over())
+    return either
+
+
 def pasted(message):
-    lines = re.findall("`([^`]+)`", message.partition("To keep them")[2].partition("into the entry")[0])
+    lines = re.findall("`([^`]+)`", message.partition("To keep them")[2].partition("to the entry")[0])
     return yaml.safe_load("\n".join(lines))
 
 
@@ -165,9 +179,9 @@ def test_the_short_entry_of_a_play_strips_nothing(either):
     assert not either.play(WEB, inventory=[WEB])["failed"] and "publish" not in either.options()
 
 
-def test_a_play_removes_nothing_until_it_says_so(either):
+def test_an_entry_without_a_place_removes_nothing_until_it_says_so(either):
     assert not either.play(FULL)["failed"]
-    assert "is not that of the inventory" in either.play(WEB)["msg"] and either.site(WEB)["failed"]
+    assert "the entry without an owner would remove" in either.play(WEB)["msg"] and either.site(WEB)["failed"]
     assert not either.play({**WEB, "exact": True})["failed"] and "publish" not in either.options()
 
 
@@ -229,3 +243,60 @@ def test_the_step_for_a_new_service_shows_what_it_can_reach(swarm):
 def test_an_entry_that_only_adds_needs_no_consent(swarm):
     swarm.task({**WEB, "publish": ["8081:8080"]})
     swarm.converge({**WEB, "publish": ["8081:8080", "8082:8080"], "mounts": ["/srv/www:/www:ro"], "networks": ["front"]})
+
+
+BLOG, SITE = "roles/blog/meta/main.yml", "site.yml"
+
+
+def descriptions(result):
+    assert not result["failed"], result["msg"]
+    return [step["description"] for step in result["steps"]]
+
+
+@pytest.mark.parametrize("file", [BLOG, SITE, "vars/services.yml", "group_vars/swarm.yml"])
+def test_the_owner_deletes_a_line_unasked(either, file):
+    assert descriptions(either.in_file(file, FULL))
+    assert descriptions(either.in_file(file, WEB)) and not descriptions(either.in_file(file, WEB))
+    assert not {"publish", "cap_add", "env", "limits"} & set(either.options())
+
+
+def test_the_refusal_names_both_owners_and_only_what_would_go(either):
+    full = {**WEB, "env": {"DEBUG": "hunter2", "TZ": "UTC"}, "publish": ["8081:8080", "7777:8080"], "user": "33"}
+    assert descriptions(either.in_file(BLOG, full))
+    message = either.in_file(SITE, {**full, "env": {"TZ": "CET"}, "publish": ["8081:9090"], "user": "34"})["msg"]
+    assert "the entry in the role blog has defined" in message and "the entry in the file site.yml would remove" in message
+    assert "env (DEBUG removed)" in message and "7777" in message
+    assert not [kept for kept in ("TZ", "8081", "user", "hunter2") if kept in message]
+
+
+def test_a_moved_entry_gets_its_object_without_an_update_as_often_as_it_moves(recording):
+    assert descriptions(recording.in_file(BLOG, FULL))
+    before = recording.options()
+    for file, former in ((SITE, BLOG), (BLOG, SITE), (SITE, BLOG)):
+        planned = descriptions(recording.in_file(file, FULL, check=True))
+        assert planned == descriptions(recording.in_file(file, FULL)) == [f"take over {recording.kind[:-1]} web without a change"]
+        assert not descriptions(recording.in_file(file, FULL)) and recording.in_file(former, WEB)["failed"]
+    assert recording.options() == before
+    assert descriptions(recording.in_file(SITE, WEB)) and "publish" not in recording.options()
+
+
+def test_an_object_without_an_owner_gets_one_in_a_run_that_removes_nothing(recording):
+    recording.task(FULL)
+    assert "has no owner yet" in recording.in_file(BLOG, WEB)["msg"]
+    assert descriptions(recording.in_file(BLOG, FULL)) == [f"take over {recording.kind[:-1]} web without a change"]
+    assert descriptions(recording.in_file(BLOG, WEB)) and "publish" not in recording.options()
+
+
+def test_an_update_ends_an_earlier_takeover(recording):
+    newer = {**FULL, "image": "shop:2"}
+    for file, entry in ((BLOG, FULL), (SITE, FULL), (BLOG, newer)):
+        assert descriptions(recording.in_file(file, entry))
+    assert not descriptions(recording.in_file(BLOG, newer))
+    assert "role blog has defined" in recording.in_file(SITE, WEB)["msg"]
+
+
+def test_an_entry_without_an_owner_leaves_the_object_with_its_owner(recording):
+    for file in (BLOG, SITE):
+        assert descriptions(recording.in_file(file, FULL))
+    assert descriptions(recording.play({**FULL, "image": "shop:2"}))
+    assert descriptions(recording.in_file(SITE, WEB)) and "publish" not in recording.options()

@@ -71,11 +71,11 @@ def test_a_service_of_the_cli_goes_once_the_files_have_had_it(shop):
 
 @pytest.mark.parametrize("first", [["shop"], []], ids=["after the inventory", "after a task"])
 def test_files_outside_of_the_inventory_remove_no_service(shop, first):
-    shop.options["_inventory_stacks"] = first
+    shop.options["_stack_owners"] = dict.fromkeys(first, "inventory")
     assert not shop.deploy("1")["failed"]
     del shop.services["worker"]
-    shop.options["_inventory_stacks"] = []
-    assert_asks(shop, "not those of an entry in the inventory")
+    shop.options["_stack_owners"] = {}
+    assert_asks(shop, "which have no owner")
 
 
 def test_the_files_of_another_project_do_not_empty_a_stack(shop):
@@ -112,7 +112,7 @@ def test_a_run_with_a_gap_removes_no_service_with_any_consent(shop, entry):
 
 
 def test_a_part_of_a_stack_can_remove_a_setting_and_keep_the_other_services(shop):
-    shop.options["_inventory_stacks"], shop.entry["prune"] = [], False
+    shop.options["_stack_owners"], shop.entry["prune"] = {}, False
     shop.services["worker"]["environment"] = {"A": "b"}
     assert not shop.deploy("1")["failed"]
     shop.services = {"worker": {"image": "worker:1"}}

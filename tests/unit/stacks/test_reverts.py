@@ -35,7 +35,7 @@ def deploy_and_revert_the_files(shop, change, tag):
 @pytest.mark.parametrize("tag", ["crash", "bad"])
 @pytest.mark.parametrize("change", CHANGES)
 def test_the_revert_of_a_failed_release_passes(shop, change, tag, inventory):
-    shop.options["_inventory_stacks"] = inventory
+    shop.options["_stack_owners"] = dict.fromkeys(inventory, "inventory")
     deploy_and_revert_the_files(shop, change, tag)
 
     result = shop.deploy("1")
@@ -46,7 +46,7 @@ def test_the_revert_of_a_failed_release_passes(shop, change, tag, inventory):
 
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_role_still_asks_before_it_takes_something_from_a_release_that_has_worked(shop, change):
-    shop.options["_inventory_stacks"] = []
+    shop.options["_stack_owners"] = {}
     deploy_and_revert_the_files(shop, change, "2")
     with pytest.raises(AssertionError):
         shop.deploy("1")

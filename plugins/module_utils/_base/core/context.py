@@ -87,7 +87,7 @@ class ServicesContext(Context):
     plans: Values = field(default_factory=dict)  # those that the playbook has just shown
     planned: Values = field(default_factory=dict)  # what earlier roles would create in check mode
     host_addresses: Values = field(default_factory=dict)
-    inventory_stacks: Sequence[str] = ()  # those with the files of their entry in the inventory
+    stack_owners: Values = field(default_factory=dict)  # of the stacks that have one
 
 
 @dataclass(frozen=True)

@@ -21,6 +21,7 @@ FLOATING_SETTINGS = "/etc/meshwork-swarm-floating/settings.json"
 VERSIONS: Mapping[str, int] = {
     "availability": 1,
     "backup": 1,
+    "container-owners": 1,
     "cutover": 1,
     "daemon-keys": 1,
     "daemon-marker": 1,

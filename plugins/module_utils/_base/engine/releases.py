@@ -51,14 +51,15 @@ class ReleaseConfigs:
         self._engine = engine
         self.by_subject: dict[str, list[Document]] = {}
         self._stopped: dict[str, frozenset[str]] = {}
-        self.taken_over: dict[str, list[str]] = {}
-        """Who defines each service that has no label for it, by its ID."""
+        self.taken_over: dict[str, list[tuple[str, str]]] = {}
+        """By the ID of a service, the label `defined-by` that each takeover has found, and the new one. The newest is last."""
         configs = engine.get("/configs", {"filters": {"name": [RECORD_PREFIX]}}) or ()
-        for config in sorted(filter(is_record, configs), key=_number):
+        for config in sorted(filter(is_record, configs), key=lambda each: (_number(each), dig(each, ("Version", "Index")) or 0)):
             labels = config["Spec"]["Labels"]
             if TAKEOVER_LABEL in labels:
-                for identity, definer in _content(config)["defined_by"].items():
-                    self.taken_over.setdefault(identity, []).append(definer)
+                content = _content(config)
+                for identity, definer in content["defined_by"].items():
+                    self.taken_over.setdefault(identity, []).append((content.get("labels", {}).get(identity, ""), definer))
                 continue
             subject = labels.get(SUBJECT_LABEL) or labels[UNVERIFIED_LABEL]
             self.by_subject.setdefault(subject, []).append(config)

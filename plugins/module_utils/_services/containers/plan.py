@@ -52,6 +52,8 @@ class Containers:
     unit: str | None = None
     sharing: Mapping[str, Document] = field(default_factory=dict, repr=False)
     """The other running containers that have a volume or a folder of an entry."""
+    taken_over: Document | None = None
+    """The records of whole.py. None if the module cannot write them."""
 
 
 @dataclass(frozen=True)
@@ -101,7 +103,7 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
         previous = next((container for container in family if container.name == aside(entry.name, REPLACED, container.id)), None)
         # after an interruption, the previous container can be the only one
         old = found.items.get(entry.name) or previous
-        entry, losses = requested.whole.entry(entry, old)
+        entry, losses = requested.whole.entry(entry, old, found.taken_over)
         if old and "networks" in entry.values and any(map(PARALLEL.match, _endpoints(old))):
             entry = replace(entry, values={option: value for option, value in entry.values.items() if option != "networks"})
             warnings.append(about(entry.where, "its networks stay unchanged until the interrupted replacement of a network is complete."))
@@ -133,8 +135,11 @@ def plan_containers(requested: RequestedContainers, found: Containers) -> Plan[C
             data = judge_recreation(step.call.old, after[step.name])
             problems += data.problems
             steps[index] = data.given_to(step)
-    all_steps = (*pulls, *_in_order(steps, after), *boot)
-    return Plan(found, replace(found, items=after), all_steps, tuple(problems), tuple(warnings))
+    recreated = {item.name for item in new}
+    kept = [found.items[name] for name in after if name in found.items and name not in recreated]
+    takeover, taken_over = requested.whole.takeover(kept, found.taken_over)
+    all_steps = (*pulls, *_in_order(steps, after), *boot, *takeover)
+    return Plan(found, replace(found, items=after, taken_over=taken_over), all_steps, tuple(problems), tuple(warnings))
 
 
 def plan_port_tests(requested: RequestedContainers, found: Containers, tested: Collection[str]) -> Plan[Containers]:

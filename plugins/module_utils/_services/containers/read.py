@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import errno
+import os
 import socket
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -25,6 +26,7 @@ from ..images.read import read_images
 from . import boot
 from .plan import Containers, is_running
 from .ports import Binding
+from .read_owners import read_taken_over
 from .spec import read_container
 
 SOCKETS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
@@ -62,6 +64,7 @@ class ContainerReader:
             others_owned=others_owned,
             sharing=self._sharing(entries, others),
             unit=_unit() if self._engine.on_this_host else None,
+            taken_over=_taken_over(self._engine),
         )
 
     def _sharing(self, entries: Sequence[Item], others: Sequence[Json]) -> dict[str, Document]:
@@ -113,6 +116,11 @@ def _unavailable(entries: Sequence[Item], existing: Mapping[str, Item]) -> dict[
             }
             found.update({port: reasons[error.errno]} if error.errno in reasons else {})
     return found
+
+
+def _taken_over(engine: Engine) -> Json | None:
+    """Return the recorded owners. None if the module could not record a new one."""
+    return read_taken_over() if engine.on_this_host and os.geteuid() == 0 else None
 
 
 def _unit() -> str | None:

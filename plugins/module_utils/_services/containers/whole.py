@@ -2,23 +2,43 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Containers that an entry defines as a whole. Docker cannot change a label, so only a new container says that the inventory defines it."""
+"""Containers that an entry defines as a whole.
+
+A new container has its owner in a label. Docker cannot change a label, so a file on the host has the owners of the other containers.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
+from ..._base.core.commands import Commands, WriteFile
+from ..._base.core.formats import write_json
 from ..._base.core.item import Item
-from ..._base.core.plan import Problem
+from ..._base.core.plan import Problem, Step
 from ..._base.core.records import Entry
-from ..._base.core.table import Json, differences, merged, read
-from ..spec.takeover import DEFINED_BY, INVENTORY, shortened, takeover_problems
+from ..._base.core.table import Document, Json, differences, merged, read
+from ..._base.core.wording import list_names
+from ..spec.takeover import DEFINED_BY, Definer, shortened, takeover_problems
 from .model import CONTAINER
 from .spec import NEW, comparable_values
 
+OWNERS_FILE = "/var/lib/meshwork-swarm/container-owners.json"
+FORMAT = "container-owners"
 OF_ENTRIES: Mapping[str, Json] = {"mounts": {"read_only": False}, "networks": {"aliases": ()}}
 """The defaults inside of lists. Docker fills in other options, such as the address, so these stay as they are."""
+
+
+def container_definer(name: str, identity: str, labels: Document | None, taken_over: Document | None) -> Definer:
+    """Return who has defined a container. `taken_over` is from the file, and has the `id` and `defined_by` for each name."""
+    record = (taken_over or {}).get(name, {})
+    if record.get("id") == identity:
+        return Definer.parse(record["defined_by"])
+    return Definer.parse((labels or {}).get(DEFINED_BY))
+
+
+def _earlier(container: Item, taken_over: Document | None) -> Definer:
+    return container_definer(container.name, container.id, container.document["Config"].get("Labels"), taken_over)
 
 
 @dataclass(frozen=True)
@@ -29,14 +49,16 @@ class Whole:
     defined_by: Mapping[str, str] = field(default_factory=dict)
     attached: Collection[str] = ()
 
-    def entry(self, entry: Item, old: Item | None) -> tuple[Item, list[Problem]]:
+    def entry(self, entry: Item, old: Item | None, taken_over: Document | None) -> tuple[Item, list[Problem]]:
         """Return an entry with the defaults that the `old` container lacks, and the refusal to remove what it has never defined."""
-        definer, consents = self.defined_by.get(entry.name, ""), entry.name in self.consents
-        if not (definer or consents) or entry.state == "absent" or "image" not in entry.values:
+        definer = Definer.parse(self.defined_by.get(entry.name))
+        consents = entry.name in self.consents
+        if not (definer.kind or consents) or entry.state == "absent" or "image" not in entry.values:
             return entry, []
-        earlier = (old.document["Config"].get("Labels") or {}).get(DEFINED_BY) if old else None
-        if INVENTORY in (definer, earlier):
-            entry = replace(entry, document={"Labels": {DEFINED_BY: INVENTORY}})
+        earlier = _earlier(old, taken_over) if old else Definer()
+        owning = definer if definer.owner else earlier
+        if owning.owner:
+            entry = replace(entry, document={"Labels": {DEFINED_BY: owning.label}})
         if old is None:
             return entry, []
         whole = self._all_options(entry, old)
@@ -48,8 +70,23 @@ class Whole:
         if "command" in omitted:
             entry = replace(entry, document={**entry.document, "Entrypoint": None})
         losses = [change for change in changes if change.option in omitted or shortened([change])]
-        problems = [] if consents or definer == earlier else takeover_problems(entry.where, "container", definer, losses)
-        return replace(entry, values=values), problems
+        if consents or definer.owns(earlier):
+            losses = []
+        return replace(entry, values=values), takeover_problems(entry.where, "container", definer, earlier, losses)
+
+    def takeover(self, kept: Iterable[Item], taken_over: Document | None) -> tuple[list[Step], Document | None]:
+        """Return the step that records the new owners of the containers which are not recreated, and the records after it."""
+        new = {}
+        for container in kept:
+            definer = Definer.parse(self.defined_by.get(container.name))
+            if definer.owner and not definer.owns(_earlier(container, taken_over)):
+                new[container.name] = {"id": container.id, "defined_by": definer.label}
+        if not new or taken_over is None:
+            return [], taken_over
+        records = {**taken_over, **new}
+        write = Commands((WriteFile(OWNERS_FILE, write_json(FORMAT, {"containers": records})),))
+        subject = f"container{'s' if len(new) > 1 else ''} {list_names(sorted(new))}"
+        return [Step("record", OWNERS_FILE, f"take over {subject} without a change", write)], records
 
     def _all_options(self, entry: Item, old: Item) -> Json:
         defaults = read(CONTAINER, NEW)

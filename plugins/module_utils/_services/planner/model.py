@@ -53,8 +53,8 @@ class Services:
     unverified: frozenset[str] = frozenset()
     data: DataFacts = field(default_factory=DataFacts)
     traits: Mapping[str, Traits] = field(default_factory=dict)
-    taken_over: Mapping[str, Sequence[str]] | None = None
-    """Who defines each service that has no label for it, by its ID. None if the run has not read the records."""
+    taken_over: Mapping[str, Sequence[tuple[str, str]]] | None = None
+    """The takeovers of each service, as in `ReleaseConfigs`. None if the run has not read the records."""
     worked: Mapping[str, Document | None] = field(default_factory=dict)
     """For each requested service whose current release has not worked, the spec of the last one that has. None if there is none."""
     running: Sequence[Workload] = ()
@@ -102,7 +102,7 @@ class RequestedServices:
     """The services with `check_image: false`."""
     reach: Reach = field(default_factory=Reach)
     defined_by: Mapping[str, str] = field(default_factory=dict)
-    """Where the exact entries are from, as in `spec/takeover.py`. The service entries of a user's task have no such place."""
+    """Who defines the exact entries, as the option of a `Definer`. The service entries of a user's task have none."""
     consents: frozenset[str] = frozenset()
     """The services whose entry has `exact: true`, and so may remove what it has never defined."""
     unasked: Mapping[str, str] = field(default_factory=dict)

@@ -4,8 +4,8 @@
 
 """Services that an entry defines as a whole: what stays although the entry omits it, and what needs consent.
 
-Each create and update by the inventory writes the label of `spec/takeover.py`. A service that already agrees with its entry gets no
-update for it, since that would overwrite its previous spec, and run a job again. A config has the IDs of these services instead.
+Each create and update by an owner writes the label of `spec/takeover.py`. A service that already agrees with its entry gets no
+update for it, since that would overwrite its previous spec, and run a job again. A config records the owner of such a service instead.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from ..local_data.data_steps import left_data
 from ..spec.local_data import AWAITS_LABEL, is_pinned
 from ..spec.model import SERVICE, own_options
 from ..spec.spec import all_options, service_spec
-from ..spec.takeover import DEFINED_BY, INCOMPLETE, OF_INVENTORY, OTHER_STACK, PART, STACK, lost_settings, shortened, takeover_problems
+from ..spec.takeover import DEFINED_BY, ENTRY, INCOMPLETE, PART, Definer, current_definer, shortened, takeover_problems
 from .model import RequestedServices, Services
 from .returns import is_part_of_failure, is_return
 
@@ -36,16 +36,21 @@ BY_PROFILE = "profile"
 """The value in `RequestedServices.unasked` of a service that is still in the files."""
 
 
-def definers(service: Item, found: Services) -> Collection[str]:
-    """Return whether an entry or a stack of the inventory has taken over a service, as the values of the label."""
-    label = dig(service.document, ("Spec", "Labels", DEFINED_BY))
-    return [label] if label else (found.taken_over or {}).get(service.id, ())
+def _label(service: Item) -> str:
+    return str(dig(service.document, ("Spec", "Labels", DEFINED_BY)) or "")
 
 
-def _has_defined(definer: str, service: Item, found: Services) -> bool:
-    """Return whether an entry or a stack has taken over the settings of a service. `prune: false` does not change that."""
-    same = {STACK, PART} if definer in (STACK, PART) else {definer}
-    return not same.isdisjoint(definers(service, found))
+def _takeovers(service: Item, found: Services) -> Sequence[Sequence[str]]:
+    return (found.taken_over or {}).get(service.id, ())
+
+
+def _earlier(service: Item, found: Services) -> Definer:
+    """Return who has defined a service before this run."""
+    return current_definer(_label(service), _takeovers(service, found))
+
+
+def _definer(name: str, requested: RequestedServices) -> Definer:
+    return Definer.parse(requested.defined_by.get(name))
 
 
 def with_kept_options(item: Item, current: Item | None) -> Item:
@@ -78,13 +83,11 @@ def check_takeover(
 ) -> list[Problem]:
     """Refuse the `changes` with which an entry would remove what it has never defined. The `written` entry has no pin."""
     name = written.name
-    definer = requested.defined_by.get(name, "")
-    # each service of a Compose file is exact, so that is no consent
-    of_stack = definer in (STACK, PART, OTHER_STACK)
-    consents = name in requested.consents and not of_stack and definer != INCOMPLETE
-    if not definer or consents or _has_defined(definer, current, found):
+    definer, earlier = _definer(name, requested), _earlier(current, found)
+    consents = definer.consents or (definer.kind == ENTRY and name in requested.consents)
+    if not definer.kind or consents or definer.owns(earlier):
         return []
-    if definer != INCOMPLETE and found.worked.get(name) and is_return(found, name, service_spec(written, True)):
+    if definer.kind != INCOMPLETE and found.worked.get(name) and is_return(found, name, service_spec(written, True)):
         return []
     own = {**current.values, "pinned": written.values.get("pinned", False)}
     if is_pinned(current.document["Spec"]):
@@ -97,14 +100,8 @@ def check_takeover(
     planned = {change.option for change in changes}
     differing = [change for change in differences(SERVICE, whole, own) if change.option in planned]
     losses = [change for change in differing if change.option in omitted or shortened([change])]
-    if of_stack and losses:
-        cause = "are not those of an entry in the inventory" if definer == OTHER_STACK else "define it for the first time"
-        reason = f"these files {cause}, and would remove settings from its {lost_settings(losses)}"
-        fix = (
-            "To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack for one run"
-        )
-        return [Problem(f"service {name}", reason, fix)]
-    return takeover_problems(written.where, "service", definer, losses)
+    where = f"service {name}" if definer.is_stack else written.where
+    return takeover_problems(where, "service", definer, earlier, losses)
 
 
 def check_unasked(service: Item, remaining: Collection[Document], requested: RequestedServices, found: Services) -> list[Problem]:
@@ -118,19 +115,22 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
     reason = f"it is not in the files of stack {stack}"
     if requested.unasked[service.name] == INCOMPLETE:
         return [Problem(f"service {service.name}", reason, MEND_INVENTORY)]
-    if PART not in definers(service, found) and is_part_of_failure(found, service, requested.unasked):
+    definer, earlier = Definer.parse(requested.unasked[service.name]), _earlier(service, found)
+    if earlier.kind != PART and is_part_of_failure(found, service, requested.unasked):
         return []
     data = [str(each) for each in left_data(service.document["Spec"], remaining, found.nodes, found.data.storage)]
     if requested.unasked[service.name] == BY_PROFILE:
         reason = f"no active profile of stack {stack} has it"
     elif data:
         reason += f", and has local data in {', '.join(data)}, which stays on its node"
-    elif requested.unasked[service.name] != STACK:
-        reason += ", which are not those of an entry in the inventory, and can be only a part of the stack"
-    elif PART in definers(service, found):
+    elif not definer.owner:
+        reason += ", which have no owner, and can be only a part of the stack"
+    elif earlier.kind == PART:
         reason += ", and an entry with `prune: false` has deployed it, which can be in another inventory"
-    elif STACK not in definers(service, found):
-        reason += ", and `docker stack deploy`, a play, another tool or a version before 2.0 has deployed it"
+    elif not earlier.owner:
+        reason += ", and has no owner yet, as after `docker stack deploy`"
+    elif not definer.owns(earlier):
+        reason += f" in the {definer.owner}, and the {earlier} has defined it"
     elif all(other.name in requested.unasked for other in found.items if stack_of(other.document) == stack):
         reason += ", which have none of its present services, and can be those of another project"
     else:
@@ -140,32 +140,48 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
 
 
 def with_definer(spec: Json, requested: RequestedServices) -> Json:
-    """Return the spec of a create or an update, with the label if the inventory defines the service."""
-    definer = requested.defined_by.get(spec["Name"])
-    if definer not in OF_INVENTORY or spec["Name"] not in requested.exact:
+    """Return the spec of a create or an update, with the label if an owner defines the service."""
+    definer = _definer(spec["Name"], requested)
+    if not definer.owner or spec["Name"] not in requested.exact:
         return spec
-    return {**spec, "Labels": {**(spec.get("Labels") or {}), DEFINED_BY: definer}}
+    return {**spec, "Labels": {**(spec.get("Labels") or {}), DEFINED_BY: definer.label}}
 
 
 def takeover_steps(requested: RequestedServices, found: Services, changed: Collection[str]) -> list[Step]:
-    """Return the step that records the services which agree with their entries in the inventory, and have no label."""
-    unlabeled = [service for service in _of_inventory(found, requested) if not dig(service.document, ("Spec", "Labels", DEFINED_BY))]
-    agreeing = [service for service in unlabeled if service.name not in changed]
-    new = [service for service in agreeing if not _has_defined(requested.defined_by[service.name], service, found)]
-    if not new or found.taken_over is None:
+    """Return the step that records the new owners which the labels will not show after the run."""
+    if found.taken_over is None:
         return []
-    content = write_json("release", {"defined_by": {service.id: requested.defined_by[service.name] for service in new}}).encode()
+    definers, labels, new = {}, {}, []
+    for service in found.items:
+        definer = _definer(service.name, requested)
+        label = definer.label if service.name in changed else _label(service)
+        if not definer.owner or definer.owns(current_definer(label, _takeovers(service, found))):
+            continue
+        new.append(service)
+        definers[service.id] = definer.label
+        if label:
+            labels[service.id] = label
+    if not new:
+        return []
+    record: Json = {"defined_by": definers}
+    if labels:
+        record["labels"] = labels
+    # a service can return to an earlier owner, and the config then needs another name
+    if count := sum(len(_takeovers(service, found)) for service in new):
+        record["earlier"] = count
+    content = write_json("release", record).encode()
     name = f"{RECORD_PREFIX}takeover-{hashlib.sha256(content).hexdigest()[:16]}"
     body = {"Name": name, "Labels": {TAKEOVER_LABEL: "true"}, "Data": base64.b64encode(content).decode()}
     subject = f"service{'s' if len(new) > 1 else ''} {list_names(sorted(service.name for service in new))}"
-    return [Step("record", f"config {name}", f"take over {subject} without a change", Call("POST", "/configs/create", body=body))]
+    ending = " without a change" if all(service.name not in changed for service in new) else ""
+    return [Step("record", f"config {name}", f"take over {subject}{ending}", Call("POST", "/configs/create", body=body))]
 
 
 def after_takeover(after: Services, requested: RequestedServices) -> Services:
-    """Return the services after a plan, of which the inventory has taken over its own."""
-    defined = {service.id: [requested.defined_by[service.name]] for service in _of_inventory(after, requested)}
+    """Return the services after a plan, in which each owner has taken over its own."""
+    defined = {}
+    for service in after.items:
+        definer = _definer(service.name, requested)
+        if definer.owner:
+            defined[service.id] = [(_label(service), definer.label)]
     return replace(after, taken_over={**(after.taken_over or {}), **defined}) if defined else after
-
-
-def _of_inventory(services: Services, requested: RequestedServices) -> list[Item]:
-    return [service for service in services.items if requested.defined_by.get(service.name) in OF_INVENTORY]

@@ -66,7 +66,7 @@ def _both_last(run: Run) -> bool:
     applies_both = not (run.selection or run.own_play) and run.selects("services") and run.selects("stacks")
     if applies_both or not run.inventory:
         return True
-    inventory = run.inventory.variables_of(run.host)
+    inventory = run.inventory(run.host)
     return all(source in inventory and inventory[source] == whole.raw[source] for source in sources)
 
 

@@ -24,7 +24,7 @@ from ..exclusive import exclusive_options, gap_option, is_exclusive
 from ..networks_role.addresses import host_addresses
 from ..networks_role.requested import requested_ingress, requested_local
 from ..volume_backups_role.service_backups import backups_option
-from ..whole_entries import stacks_of_inventory, with_definer
+from ..whole_entries import stack_owners, with_definer
 from .ports import listeners_option
 
 USERS = {"secrets": ("secrets",), "configs": ("configs", "credential_spec")}
@@ -126,7 +126,7 @@ def stacks_options(run: Run) -> Json | None:
     options.update(volume_nodes(run, run.own.stack_services))
     options.update(shared_volumes(run))
     options.update(container_databases(run, run.own.stack_services))
-    options["_inventory_stacks"] = stacks_of_inventory(run)
+    options["_stack_owners"] = stack_owners(run)
     options.update(gap_option(run))
     if run.check_mode or run.planning:
         options["_planned"] = planned_objects(run)

@@ -47,15 +47,11 @@ def inventory_variables(task: Any, host: str) -> Mapping[str, Any]:
 
 @needed_to("tell which variables are from the inventory")
 def inventory_alone(task: Any, host: str) -> Mapping[str, Any]:
-    """Return the variables that the inventory gives a host, also without `-e` and the fact cache, to which set_fact can write.
-
-    The group_vars and host_vars beside a playbook are those of its plays: no other playbook sees them.
-    """
+    """Return the variables that the inventory gives a host, also without `-e` and the fact cache, to which set_fact can write."""
     inventory = inventory_of(task)
     manager = VariableManager(task.get_loader(), inventory)
-    expect_members(manager, "_extra_vars", "safe_basedir")
+    expect_members(manager, "_extra_vars")
     manager._extra_vars = {}
-    manager.safe_basedir = False
     found = manager.get_vars(host=inventory.get_host(host))
     facts = found.get("ansible_facts", {})
     return {name: value for name, value in found.items() if name not in facts or facts[name] != value}
@@ -108,7 +104,7 @@ def probe_inventory() -> None:
     hostvars = HostVars(inventory=inventory, variable_manager=manager, loader=loader)
     expect(inventory_behind({"hostvars": hostvars}) is inventory, "hostvars has no inventory")
     expect_members(hostvars, "raw_get")
-    expect_members(manager, "_extra_vars", "safe_basedir")
+    expect_members(manager, "_extra_vars")
     hosts_in_limit(SimpleNamespace(get_variable_manager=lambda: manager))
     loader_of(inventory)
     parsed_sources(inventory)

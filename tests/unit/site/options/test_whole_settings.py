@@ -1,20 +1,21 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Only what the inventory gives may remove something unasked: a setting, a service of a stack, a label or a key of daemon.json."""
+"""Who owns an entry, a stack, a label or a key of daemon.json, and so may remove something unasked."""
 
 import json
 from dataclasses import replace
 
 import pytest
 from ansible.template import trust_as_template as template
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.takeover import Definer
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.owner_names import owner_of_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.whole_entries import stacks_of_inventory
-from fakes.site import inventory_with, run_of
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.whole_entries import stack_owners
+from fakes.site import inventory_with, run_of, written_in
 
 from ...operations.test_changed_addresses import swarm
 
@@ -32,9 +33,11 @@ INDIRECT = template("{{ shop }}")
         ({"swarm_services": INDIRECT, "shop": [{**FULL, "env": {"A": template("{{ vault.a }}")}}]}, {"vault": {"a": "b"}}, True),
         ({"swarm_services": [{**FULL, "user": template("{{ ansible_facts.user }}")}]}, {"ansible_facts": {"user": "www"}}, True),
         ({"swarm_services": template("{{ by_stage[stage] }}"), "by_stage": {"test": [FULL]}}, {"stage": "test"}, True),
-        ({"swarm_services": [FULL]}, {"services_list": [{**FULL, "image": "shop:3"}]}, True),
+        ({"swarm_services": [FULL]}, {"services_list": [{**FULL, "image": "shop:3"}]}, False),
         ({"swarm_services": [FULL]}, {"services_list": [SHORT]}, False),
         ({"swarm_services": [FULL]}, {"swarm_services": [{**FULL, "publish": []}]}, False),
+        ({"swarm_services": INDIRECT, "shop": [{**FULL, "env": template("{{ vault }}")}]}, {"vault": {"a": "b"}}, True),
+        ({"swarm_services": template("{{ [{'name': 'web', 'image': 'shop:' ~ tag}] }}")}, {"tag": "3"}, True),
         ({}, {"swarm_services": [FULL]}, False),
         ({"swarm_services": INDIRECT, "shop": [FULL]}, {"shop": [SHORT]}, False),
         ({"swarm_services": INDIRECT}, {"shop": [SHORT]}, False),
@@ -42,6 +45,7 @@ INDIRECT = template("{{ shop }}")
     ],
 )
 def test_which_service_is_of_the_inventory(inventory, others, is_of_inventory):
+    """No value has a file, as in a dynamic inventory and in `-e`."""
     (entry,) = services_options(run_of({"m1": {**inventory, **others}}, inventory=inventory_with(**inventory)))["services"]
     assert (entry["_defined_by"] == "inventory") == is_of_inventory
 
@@ -60,14 +64,63 @@ def test_which_stack_is_of_the_inventory(others, names):
     inventory = {"swarm_stacks": [{"name": "shop", "files": ["front/compose.yml"]}]}
     run = run_of({"m1": {}}, inventory=inventory_with(**inventory))
     site = run.site.changed(lambda own: Selected(type(own)({**own.raw, **inventory, **others}, own.template), {"stack": ["shop"]}))
-    assert stacks_of_inventory(replace(run, site=site)) == names
+    assert stack_owners(replace(run, site=site)) == dict.fromkeys(names, "inventory")
 
 
-@pytest.mark.parametrize(("file", "names"), [("compose.yml", []), ("/srv/shop/compose.yml", ["shop"])])
-def test_a_relative_file_in_the_play_of_a_user_can_be_that_of_a_role(file, names):
-    inventory = {"swarm_stacks": [{"name": "shop", "files": [file]}]}
-    run = run_of({"m1": inventory}, inventory=inventory_with(**inventory))
-    assert stacks_of_inventory(replace(run, own_play=OwnPlay("stacks"))) == names
+@pytest.mark.parametrize(
+    ("files", "owners"),
+    [
+        (
+            {"group_vars/all.yml": {"swarm_services": "{{ shop + blog }}", "shop": [FULL]}, "site.yml": {"blog": [{**FULL, "name": "blog"}]}},
+            ["inventory", "file site.yml"],
+        ),
+        (
+            {"group_vars/all.yml": {"usual": {"user": "33"}}, "site.yml": {"swarm_services": ["{{ usual | combine(web) }}"], "web": SHORT}},
+            ["file site.yml"],
+        ),
+        (
+            {"group_vars/all.yml": {"app": "web"}, "roles/blog/vars/main.yml": {"swarm_services": [{**FULL, "name": "{{ app }}"}]}},
+            ["role blog"],
+        ),
+        (
+            {"group_vars/all.yml": {"apps": ["web"]}, "site.yml": {"swarm_services": "{{ [{'name': apps[0], 'image': 'shop:1'}] }}"}},
+            ["file site.yml"],
+        ),
+        ({"group_vars/all.yml": {"swarm_services": "{{ shop | to_json | from_json }}"}, "site.yml": {"shop": [SHORT]}}, [""]),
+    ],
+    ids=["two lists", "common options", "a name from the inventory", "built by a template", "built from another's list"],
+)
+def test_an_entry_belongs_to_the_place_of_its_name(files, owners):
+    loaded = {file: written_in(file, variables) for file, variables in files.items()}
+    variables = {name: value for each in loaded.values() for name, value in each.items()}
+    options = services_options(run_of({"m1": variables}, inventory=inventory_with(**loaded["group_vars/all.yml"])))
+    assert [Definer.parse(entry["_defined_by"]).owner for entry in options["services"]] == owners
+
+
+@pytest.mark.parametrize(
+    ("marker", "start", "inventory"),
+    [(".git", "apps", "/etc/ansible/hosts"), ("ansible.cfg", "..", "/etc/ansible/hosts"), ("", ".", "../inventory"), ("", "..", "inventory")],
+    ids=["a clone", "an archive", "AWX", "only an inventory"],
+)
+@pytest.mark.parametrize(
+    ("file", "owner"),
+    [
+        ("apps/shop/deploy.yml", "file apps/shop/deploy.yml"),
+        ("apps/blog/deploy.yml", "file apps/blog/deploy.yml"),
+        ("vars/services.yml", "file vars/services.yml"),
+        ("apps/host_vars/m1/services.yml", "inventory"),
+        ("roles/blog/tasks/more/deploy.yml", "role blog"),
+        ("roles/blog/tests/play.yml", "file roles/blog/tests/play.yml"),
+        ("../requirements_roles/blog/defaults/main.yml", "role blog"),
+    ],
+)
+def test_an_owner_has_the_same_name_wherever_its_project_is(tmp_path, monkeypatch, marker, start, inventory, file, owner):
+    project = tmp_path / "project"
+    (project / "apps").mkdir(parents=True)
+    (project / marker).touch()
+    monkeypatch.chdir(project / start)
+    variables = {"ansible_inventory_sources": [str(project / inventory)], "ansible_parent_role_paths": [f"{tmp_path}/requirements_roles/blog"]}
+    assert owner_of_file(str(project / file), variables) == owner
 
 
 def run_with(inventory, others, in_site):
@@ -84,7 +137,7 @@ def run_with(inventory, others, in_site):
         ({}, {"engine_daemon": {"debug": True}}, True, None),
         ({"engine_daemon": {"debug": True}}, {}, False, ["debug"]),
         ({"engine_daemon": {"dns": template("{{ servers }}")}}, {"servers": ["192.0.2.53"]}, True, ["dns"]),
-        ({"engine_daemon": template("{{ {'mtu': 1400} | combine(more | default({})) }}")}, {"more": {"debug": True}}, True, ["mtu"]),
+        ({"engine_daemon": template("{{ {'mtu': 1400} | combine(more | default({})) }}")}, {"more": {"debug": True}}, True, None),
         ({"engine_daemon": {"mtu": 1400}}, {"engine_daemon": {"debug": True}}, True, None),
         pytest.param({"engine_daemon": {"mtu": 1400}}, {"engine_daemon": {"dns": None}}, True, None, id="the command that doctor prints"),
     ],
@@ -103,7 +156,7 @@ def test_which_keys_are_of_the_inventory(inventory, others, in_site, listed):
         ({"swarm_labels": {"zone": template("{{ zone }}")}}, {"zone": "a"}, False, '["zone"]'),
         ({"swarm_labels": ["zone=a"]}, {"swarm_labels": ["gpu=yes"]}, True, "unchanged"),
         ({"swarm_labels": {"zone": "a"}}, {"nodes_labels": {"gpu": "yes"}}, False, "unchanged"),
-        ({"swarm_labels": {"zone": "a"}}, {"swarm_labels": {"zone": "a", "gpu": "yes"}}, True, '["zone"]'),
+        ({"swarm_labels": {"zone": "a"}}, {"swarm_labels": {"zone": "a", "gpu": "yes"}}, True, "unchanged"),
         ({"swarm_labels": template("{{ mine }}")}, {"mine": {"gpu": "yes"}}, False, "unchanged"),
     ],
 )

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An object of ours without an entry is drift, unless its team deploys from another play."""
+"""An object of ours without an entry is drift, unless another owner or the play of its team has defined it."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.kept import l
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.gates import Review, judge
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import summary
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.unlisted import unlisted_objects
-from fakes.site import report, run_of, site
+from fakes.site import inventory_with, report, run_of, site, written_in
 
 from .test_review import engine  # noqa: F401
 
@@ -24,7 +24,7 @@ IN_STACK = {"com.docker.stack.namespace": "blog"}
 
 @pytest.fixture
 def plan_of(engine, run_module):  # noqa: F811
-    def plan(services, **variables):
+    def plan(services, inventory=None, **variables):
         run_module("networks", engine, {"networks": [{"name": "back"}]})
         run_module("secrets", engine, {"secrets": [{"name": "key", "content": "long-enough"}]})
         entries = [{"image": "web:1", "networks": [{"name": "back"}], "secrets": [{"source": "key"}], **entry} for entry in services]
@@ -32,7 +32,7 @@ def plan_of(engine, run_module):  # noqa: F811
         engine.do(Call("POST", "/networks/create", body={"Name": "by_hand", "Driver": "overlay"}))
         found = with_unlisted({}, [], ["networks", "services", "secrets"])["_unlisted"]
         reported = {"_unlisted": [entry for entry in found if entry["name"] != "web"]}
-        return SitePlan((), (), (), 1, unlisted=tuple(unlisted_objects(run_of({"m1": {"site_host_plan": reported, **variables}}))))
+        return SitePlan((), (), (), 1, unlisted=tuple(unlisted_objects(run_of({"m1": {"site_host_plan": reported, **variables}}, inventory=inventory))))
 
     return plan
 
@@ -57,6 +57,20 @@ def test_the_objects_of_a_team_with_its_own_play_are_no_drift(plan_of, labels):
     plan = plan_of([{"name": "shop", "team": "shop", "labels": labels}])
     assert len(plan.unlisted) == 4
     assert (plan.status, judge(Review(fail_on_changes=True), plan).refusal) == ("unchanged", "")
+
+
+@pytest.mark.parametrize(("definer", "labels"), [("entry:role blog", {}), ("stack:role blog", IN_STACK)])
+def test_the_service_of_another_owner_is_not_named_and_neither_is_what_it_uses(plan_of, definer, labels):
+    plan = plan_of([{"name": "blog", "labels": labels, "_defined_by": definer}])
+    assert [entry["name"] for entry in plan.unlisted] == ["by_hand"]
+    assert (plan.status, "lacks" in summary(plan)) == ("unchanged", False)
+
+
+@pytest.mark.parametrize("left", [[], [{"name": "api", "image": "api:1"}]])
+def test_a_deleted_entry_of_the_play_that_calls_site_is_drift(plan_of, left):
+    services = [{"name": "admin", "_defined_by": "entry:file site.yml"}, {"name": "blog", "_defined_by": "entry:role blog"}]
+    plan = plan_of(services, inventory_with(), swarm_services=written_in("site.yml", left))
+    assert summary(plan) == "Nothing to do on 1 host, but the inventory lacks service admin."
 
 
 def test_the_last_entry_of_a_team_is_drift(plan_of):

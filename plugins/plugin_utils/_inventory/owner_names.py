@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, the meshwork.swarm contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The name of the owner of a file. It does not depend on where the project is, so each clone and AWX have the same one."""
+
+import os
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+from ansible import constants, context
+
+from ...module_utils._services.spec.takeover import INVENTORY
+
+OF_INVENTORY = ("group_vars", "host_vars")
+OF_ROLE = ("defaults", "vars", "meta", "tasks", "handlers")
+OF_PROJECT = (".git", "ansible.cfg")
+
+
+def owner_of_file(file: str, variables: Mapping[str, Any]) -> str:
+    """Return who owns the entries in a file. Empty for a file of `-e`. `variables` are those of a task."""
+    path = Path(os.path.abspath(file))
+    if not file or path.resolve() in _extra_files():
+        return ""
+    if role := _role_of(path, variables):
+        return f"role {role}"
+    sources = [Path(os.path.abspath(source)) for source in variables.get("ansible_inventory_sources", ())]
+    if any(folder.name in OF_INVENTORY for folder in path.parents) or any(map(path.is_relative_to, sources)):
+        return INVENTORY
+    path = path.parent.resolve() / path.name
+    return f"file {path.relative_to(_project_of(path, sources))}"
+
+
+def _extra_files() -> Iterator[Path]:
+    for option in context.CLIARGS.get("extra_vars") or ():
+        if option.startswith("@"):
+            yield Path(os.path.expandvars(option[1:])).expanduser().resolve()
+
+
+def _role_of(path: Path, variables: Mapping[str, Any]) -> str:
+    """Return the name of the role that has a file. A project can have the folders `vars` and `tasks`, too."""
+    calling = [Path(folder).resolve() for folder in variables.get("ansible_parent_role_paths", ())]
+    with_roles = [Path(folder).resolve() for folder in constants.config.get_config_value("DEFAULT_ROLES_PATH")]
+    for folder in path.parents:
+        role = folder.parent
+        if folder.name not in OF_ROLE:
+            continue
+        if role.parent.name == "roles" or role.parent.resolve() in with_roles or role.resolve() in calling:
+            return role.name
+    return ""
+
+
+def _project_of(path: Path, sources: list[Path]) -> Path:
+    """Return the top folder of the project that has a file. AWX runs a copy without .git, and starts in its top folder."""
+    for folder in path.parents:
+        if any(os.path.exists(folder / name) for name in OF_PROJECT):
+            return folder
+    for folder in path.parents:
+        if folder == Path.cwd() or any(source.resolve().is_relative_to(folder) for source in sources):
+            return folder
+    return path.parents[-1]
