@@ -340,11 +340,11 @@ options:
         description:
           - Whether the entry, which needs an image, defines the whole container. Options that are not set then get their defaults.
           - In the task of a module, the default is V(false). In the inventory and in the role, an entry with O(containers[].image) is
-            exact. It needs V(true) to remove settings, unless it is the entry of the inventory and has created the container.
+            exact. It needs V(true) only to remove settings from a container that it does not own.
         type: bool
         version_added: 2.0.0
       _defined_by:
-        description: Private. The entry is exact, and is from the inventory or from a play.
+        description: Private. The entry is exact, and has this owner.
         type: str
         version_added: 2.0.0
       recreate:

@@ -80,14 +80,14 @@ options:
       prune:
         description:
           - V(true) removes all services, networks, secrets and configs of the stack that are not in the files. V(false) keeps them.
-          - Without the option, the module fails before the first change if it would remove a service. Only the entry of the inventory
-            removes one unasked, if its files have had the service, it has no local data, and not only a profile leaves it out.
+          - Without the option, the module fails before the first change if it would remove a service. In the inventory and in
+            the role, a stack removes its own service unasked, if it has no local data, and not only a profile leaves it out.
         type: bool
       prune_settings:
         description:
           - V(true) removes the settings of a service that are not in the files, such as a port. O(stacks[].prune=true) includes this.
-          - Otherwise, the module fails before the first change if it would remove one. Only the entry of the inventory removes them
-            unasked, after it has taken over the service.
+          - Otherwise, the module fails before the first change if it would remove one. In the inventory and in the role, a stack
+            removes them unasked from the services that it owns.
         type: bool
         default: false
         version_added: 2.0.0

@@ -41,7 +41,9 @@ def _of_host(run: Run, host: str) -> dict[Key, bool]:
     teams = {entry["team"] for entry in reported} - {""}
     if teams:
         # a team without an entry in the inventory deploys from another play, unless its last entry was deleted
-        teams.difference_update(entry["team"] for entry in reported if entry["kind"] == "service" and owners.intersection(entry.get("owners", ())))
+        teams.difference_update(
+            entry["team"] for entry in reported if entry["kind"] == "service" and owners.intersection(entry.get("owners", ()))
+        )
         teams.difference_update(entry.get("team") for entry in present([*own.services_list, *own.stacks_list, *own.stack_services]))
     ours, of_teams, of_others, found = set(), set(), set(), []
     for entry in reported:

@@ -35,7 +35,9 @@ class Stacks(Swarm):
 
     def apply(self, *stacks: dict[str, Any]) -> str:
         names = [stack["name"] for stack in stacks]
-        request = load_stacks({"stacks": stacks, "_stack_owners": dict.fromkeys(names, "inventory"), "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 30})
+        request = load_stacks(
+            {"stacks": stacks, "_stack_owners": dict.fromkeys(names, "inventory"), "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 30}
+        )
         assert request.problems == ()
         plans = plan_modules(request.entries)
         plan = plans["stack_services"]

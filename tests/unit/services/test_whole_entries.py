@@ -10,10 +10,10 @@ import re
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import read, whole
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import read, whole
 from fakes.container_host import Host
 from fakes.site import inventory_with, run_of, written_in
 

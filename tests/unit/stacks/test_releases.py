@@ -52,7 +52,9 @@ class Shop:
         path.write_text(yaml.safe_dump(self.compose))
         stack = {"name": "shop", "files": [str(path)], "env": {"TAG": tag}, **self.entry}
         options = {"registries": [self.login], "docker_host": "tcp://127.0.0.1:9", "wait_timeout": 10, "_compare_tags": True}
-        self.request = load_stacks({"stacks": [stack, *self.other_stacks], "_stack_owners": {"shop": "inventory"}, **options, **self.options})
+        self.request = load_stacks(
+            {"stacks": [stack, *self.other_stacks], "_stack_owners": {"shop": "inventory"}, **options, **self.options}
+        )
         assert self.request.problems == ()
         self.plans = plan_modules(self.request.entries)
         return plan_site({"node1": {name: {**plan, "phase": "stacks"} for name, plan in self.plans.items()}})

@@ -125,7 +125,9 @@ def takeover_problems(where: str, noun: str, definer: Definer, earlier: Definer,
     reason = f"{history}, and the {definer} {effect}"
     duration = " for one run" if definer.owner else ""
     if definer.is_stack:
-        fix = f"To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack{duration}"
+        fix = (
+            f"To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack{duration}"
+        )
         return [Problem(where, reason, fix)]
     options: Json = {}
     for part in parts:

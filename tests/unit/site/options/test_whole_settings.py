@@ -71,7 +71,10 @@ def test_which_stack_is_of_the_inventory(others, names):
     ("files", "owners"),
     [
         (
-            {"group_vars/all.yml": {"swarm_services": "{{ shop + blog }}", "shop": [FULL]}, "site.yml": {"blog": [{**FULL, "name": "blog"}]}},
+            {
+                "group_vars/all.yml": {"swarm_services": "{{ shop + blog }}", "shop": [FULL]},
+                "site.yml": {"blog": [{**FULL, "name": "blog"}]},
+            },
             ["inventory", "file site.yml"],
         ),
         (
@@ -99,7 +102,12 @@ def test_an_entry_belongs_to_the_place_of_its_name(files, owners):
 
 @pytest.mark.parametrize(
     ("marker", "start", "inventory"),
-    [(".git", "apps", "/etc/ansible/hosts"), ("ansible.cfg", "..", "/etc/ansible/hosts"), ("", ".", "../inventory"), ("", "..", "inventory")],
+    [
+        (".git", "apps", "/etc/ansible/hosts"),
+        ("ansible.cfg", "..", "/etc/ansible/hosts"),
+        ("", ".", "../inventory"),
+        ("", "..", "inventory"),
+    ],
     ids=["a clone", "an archive", "AWX", "only an inventory"],
 )
 @pytest.mark.parametrize(
@@ -119,7 +127,10 @@ def test_an_owner_has_the_same_name_wherever_its_project_is(tmp_path, monkeypatc
     (project / "apps").mkdir(parents=True)
     (project / marker).touch()
     monkeypatch.chdir(project / start)
-    variables = {"ansible_inventory_sources": [str(project / inventory)], "ansible_parent_role_paths": [f"{tmp_path}/requirements_roles/blog"]}
+    variables = {
+        "ansible_inventory_sources": [str(project / inventory)],
+        "ansible_parent_role_paths": [f"{tmp_path}/requirements_roles/blog"],
+    }
     assert owner_of_file(str(project / file), variables) == owner
 
 

@@ -32,7 +32,9 @@ def plan_of(engine, run_module):  # noqa: F811
         engine.do(Call("POST", "/networks/create", body={"Name": "by_hand", "Driver": "overlay"}))
         found = with_unlisted({}, [], ["networks", "services", "secrets"])["_unlisted"]
         reported = {"_unlisted": [entry for entry in found if entry["name"] != "web"]}
-        return SitePlan((), (), (), 1, unlisted=tuple(unlisted_objects(run_of({"m1": {"site_host_plan": reported, **variables}}, inventory=inventory))))
+        return SitePlan(
+            (), (), (), 1, unlisted=tuple(unlisted_objects(run_of({"m1": {"site_host_plan": reported, **variables}}, inventory=inventory)))
+        )
 
     return plan
 
