@@ -11,6 +11,7 @@ from ansible.errors import AnsibleError
 
 from ...module_utils._services.spec.takeover import INVENTORY
 from .._inventory.owner_names import owner_of_file
+from .._inventory.reader import Written
 from .._inventory.template_names import referenced_names
 from .._runtime.ansible_internals import origin
 from .run import SWARM_ROLES, Run
@@ -33,7 +34,25 @@ def entry_owners(run: Run, host: str, variable: str) -> dict[str, str]:
             owners[place] = variable_owner(run, host, variable)
         else:
             owners[place] = owner_of_file(place.file, own.raw)
-    return {name: owners[place] for name, place in entries.items()}
+    found = {name: owners[place] for name, place in entries.items()}
+    if run.inventory and Written("", is_from_template=True) in owners:
+        for name in _of_dynamic_inventory(run, host, own.source(variable)):
+            if name in entries and not entries[name].file:
+                found[name] = INVENTORY
+    return found
+
+
+def _of_dynamic_inventory(run: Run, host: str, source: str) -> Iterator[str]:
+    """Yield the names of the entries that a template takes from a dynamic inventory. They have the owner that their file would give."""
+    raw = run.site[host].raw
+    for variable in _built_from(raw, source):
+        if isinstance(raw[variable], list) and not _file(raw[variable]) and _is_of_inventory(run, host, variable):
+            yield from (str(entry.get("name")) for entry in raw[variable] if isinstance(entry, Mapping))
+
+
+def _file(value: Any) -> str:
+    found = origin(value)
+    return (found and found.path) or ""
 
 
 def variable_owner(run: Run, host: str, variable: str) -> str:
@@ -53,12 +72,11 @@ def _written_by(run: Run, host: str, name: str) -> str:
     if _is_of_inventory(run, host, name):
         return INVENTORY
     raw = run.site[host].raw
-    found = origin(raw[name])
-    return owner_of_file((found and found.path) or "", raw)
+    return owner_of_file(_file(raw[name]), raw)
 
 
 def _is_of_inventory(run: Run, host: str, name: str) -> bool:
-    """Return whether a variable has the value that the inventory gives it."""
+    """Return whether a variable has the value that the inventory gives it, and no copy in another file."""
     if not run.inventory:
         return True
     inventory = run.inventory(host)
@@ -66,8 +84,10 @@ def _is_of_inventory(run: Run, host: str, name: str) -> bool:
         # a manager also deploys for the hosts of a play
         inventory = run.inventory(run.caller or host)
     value = run.site[host].raw[name]
+    if name not in inventory or _file(inventory[name]) != _file(value):
+        return False
     # mostly they are one object, which can be large or encrypted
-    return name in inventory and (inventory[name] is value or bool(inventory[name] == value))
+    return inventory[name] is value or bool(inventory[name] == value)
 
 
 def _built_from(raw: Mapping[str, Any], source: str) -> Iterator[str]:

@@ -100,6 +100,13 @@ def test_an_entry_belongs_to_the_place_of_its_name(files, owners):
     assert [Definer.parse(entry["_defined_by"]).owner for entry in options["services"]] == owners
 
 
+@pytest.mark.parametrize("listed", [[FULL], written_in("group_vars/all.yml", [FULL])], ids=["AWX", "a clone"])
+def test_a_role_that_passes_on_a_list_of_the_inventory_does_not_own_its_entries(listed):
+    of_role = written_in("roles/shop/vars/main.yml", {"swarm_services": "{{ shop }}"})
+    (entry,) = services_options(run_of({"m1": {**of_role, "shop": listed}}, inventory=inventory_with(shop=listed)))["services"]
+    assert entry["_defined_by"] == "inventory"
+
+
 @pytest.mark.parametrize(
     ("marker", "start", "inventory"),
     [
