@@ -38,8 +38,7 @@ options:
           - Whether the entry defines the whole service. Options that are not set then get their defaults on an existing service, too. Only
             the number of replicas and the pin stay.
           - In the task of a module, the default is V(false). In the inventory and in the roles, an entry with O(services[].image) and
-            without O(services[].stack) is exact. It needs V(true) to remove settings, unless it is the entry of the inventory and has
-            defined the service before.
+            without O(services[].stack) is exact. It needs V(true) only to remove settings from a service that it does not own.
         type: bool
       recreate:
         description:
@@ -93,7 +92,7 @@ options:
         type: bool
         version_added: 1.4.0
       _defined_by:
-        description: Private. The entry is exact, and is from the inventory, a play or a stack.
+        description: Private. The entry is exact, and has this owner.
         type: str
         version_added: 2.0.0
       _unasked:

@@ -89,7 +89,7 @@ argument_specs:
       engine_daemon:
         description:
           - Settings for C(/etc/docker/daemon.json). Objects are merged, and lists and other values are replaced. V(null) removes a key.
-          - A key goes with its line in the inventory. Those of others, of a play or of C(-e) stay.
+          - If you delete a key from the inventory, the next run removes it. Keys of other programs, of a play or of C(-e) stay.
         type: dict
         default: {}
       engine_registry_cas:
