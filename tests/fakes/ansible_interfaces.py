@@ -12,7 +12,6 @@ PROBED = {
         "vars.hostvars:HostVars.raw_get",
         "vars.manager:VariableManager._inventory",
         "vars.manager:VariableManager._extra_vars",
-        "vars.manager:VariableManager.safe_basedir",
         "inventory.manager:InventoryManager._inventory",
         "inventory.manager:InventoryManager._loader",
         "inventory.data:InventoryData.processed_sources",
