@@ -9,6 +9,9 @@
   gather_facts: false
   become: true
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Choose the backups
       meshwork.swarm._decide:
         what: choose_backups

@@ -9,6 +9,9 @@
   gather_facts: false
   become: false
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Find the tasks
       meshwork.swarm._exec:
       register: __exec_as_user

@@ -9,6 +9,9 @@
   gather_facts: false
   become: true
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: List the snapshots
       ansible.builtin.import_role:
         name: meshwork.swarm.restore_volume

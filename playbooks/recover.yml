@@ -13,6 +13,9 @@
       prompt: "This makes recover_node the only manager. Do not start a majority of the lost managers again. To continue, type: force a new cluster"
       private: false
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Make the changes
       block:
         - name: Run the role recover

@@ -13,6 +13,9 @@
       prompt: "This removes the swarm with all services, networks, secrets and configs. To continue, type: remove the swarm"
       private: false
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Make the changes
       block:
         - name: Run the role reset

@@ -9,6 +9,9 @@
   gather_facts: false
   become: true
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Make the changes
       block:
         - name: Run the role restore

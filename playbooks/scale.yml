@@ -9,6 +9,9 @@
   gather_facts: false
   become: true
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Check scale_services
       meshwork.swarm._decide:
         what: plan_scaling

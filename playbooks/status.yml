@@ -7,6 +7,9 @@
   gather_facts: false
   become: false
   tasks:
+    - name: Gather facts
+      ansible.builtin.import_tasks: tasks/facts.yml
+
     - name: Read the hosts
       meshwork.swarm._status:
       become: true

@@ -20,6 +20,7 @@ options:
       - V(edge) for the group of the edge hosts.
       - V(locked) for the hosts whose locks the host of the task must release.
       - V(without_facts) for the hosts whose facts a variable needs. Together with V(managers), for a run that reads only managers.
+        Together with V(unread), for a run that has not read its hosts.
     type: list
     elements: str
   playbook:
@@ -122,7 +123,7 @@ class LookupModule(LookupBase):
         own = Variables(variables if "inventory_hostname" in variables else self._with_inventory(variables), self._templar.template)
         groups = names.find_groups(variables["groups"], own.text, "live_manager_group")
         if "without_facts" in terms:
-            return hosts_without_facts(own, groups, only_managers="managers" in terms)
+            return hosts_without_facts(own, groups, only_managers="managers" in terms, are_unread="unread" in terms)
         if "locked" in terms:
             outside = set(groups.hosts).difference(variables["ansible_play_hosts_all"])
             return [host for host in (variables["inventory_hostname"], *sorted(outside)) if lock_marker(host).exists()]

@@ -28,10 +28,11 @@ def fact_use(own: Variables, is_manager: bool) -> FactUse:
     return find_fact_use(values, own.raw, own.template, stack_files(own))
 
 
-def hosts_without_facts(own: Variables, groups: Groups, only_managers: bool) -> list[str]:
+def hosts_without_facts(own: Variables, groups: Groups, only_managers: bool, are_unread: bool = False) -> list[str]:
     """Return the hosts whose facts the run needs and lacks. `own` has the variables of a task.
 
     A host of the play gathers its own facts when it is read. Those that remain are outside of the play, or only others use their facts.
+    If the hosts `are_unread`, the variables of each one count.
     """
     hostvars, host = own.raw["hostvars"], own.raw["inventory_hostname"]
     outside = [name for name in groups.hosts if name not in own.raw["ansible_play_hosts_all"]]
@@ -40,8 +41,10 @@ def hosts_without_facts(own: Variables, groups: Groups, only_managers: bool) -> 
     candidates = groups.managers if only_managers else (*groups.hosts, *not_nodes)
     uses = [fact_use(own, only_managers or host in groups.managers)]
     others = candidates if only_managers else (*outside, *not_nodes)
-    for name in others:
-        uses.append(fact_use(Variables(hostvars.raw_get(name), own.template), is_manager=False))
+    for name in candidates if are_unread else others:
+        # the managers have the same variables for the whole swarm
+        is_manager = are_unread and name in groups.managers[:1]
+        uses.append(fact_use(Variables(hostvars.raw_get(name), own.template), is_manager))
     if not any(use.used for use in uses):
         return []
     if any(use.of_other_hosts for use in uses):

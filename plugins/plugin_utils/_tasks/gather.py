@@ -17,6 +17,7 @@ from .._runtime.output import ActionRun
 from .task import PHASE, current_run
 
 SETUP = "ansible.legacy.setup"
+READ_MEMBERSHIP = "read_membership"
 
 
 def with_facts(run_action: ActionRun) -> ActionRun:
@@ -43,7 +44,7 @@ def with_facts(run_action: ActionRun) -> ActionRun:
 def _needs_facts(action: Any, variables: Mapping[str, Any]) -> bool:
     task = action._task
     of_doctor = task.action == f"{COLLECTION}_evidence" and variables.get("ansible_role_name") == f"{COLLECTION}doctor"
-    if task.args.get(PHASE) != "read" and not of_doctor:
+    if task.args.get(PHASE) != READ_MEMBERSHIP and not of_doctor:
         return False
     # Ansible would store the facts for other hosts
     if task.delegate_to or task.run_once or has_facts(variables):

@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import without_record
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.playbooks import PLAYBOOKS
 
 from .conftest import CHANGED, Node, Play, Played
 
@@ -84,6 +85,25 @@ def test_a_host_that_is_no_node_gets_its_facts_as_in_the_playbook_edge(play: Pla
 def test_doctor_gathers_the_facts_that_the_variables_use(play: Play, tmp_path: Path) -> None:
     play("doctor", with_facts(tmp_path, **ADDRESS))
     assert gathered(tmp_path) == ["m1", "w1"]
+
+
+@pytest.mark.parametrize("playbook", sorted(set(PLAYBOOKS) - {"adopt", "validate"}))
+def test_each_playbook_gathers_the_facts_that_a_backup_uses(play: Play, tmp_path: Path, playbook: str) -> None:
+    repository = "sftp:restic@{{ hostvars.m1.ansible_facts.default_ipv4.address }}:/srv/restic"
+    backup = {"name": "db", "service": "db", "database": "postgres", "repository": repository, "password": "example-password"}
+    groups = {"swarm_workers": ["w1"], "swarm_managers": ["m1"], "edge": ["m1"]}
+    given = {"trace": {"to": "80"}, "reset": {"reset_confirmation": "no"}, "recover": {"recover_confirmation": "no"}}.get(playbook, {})
+    done = play(playbook, with_facts(tmp_path, swarm_backups=[backup]), "--check", groups=groups, plans=NOTHING, **given)
+    assert gathered(tmp_path) == ["m1", "w1"], done.output
+    assert "uses facts of" not in done.text
+
+
+@pytest.mark.parametrize("playbook", ["site", "status"])
+def test_a_fact_in_the_variables_of_a_manager_counts_also_behind_a_worker(play: Play, tmp_path: Path, playbook: str) -> None:
+    nodes = with_facts(tmp_path, swarm_services=[{"name": "web", "image": "web:1", "hostname": "{{ ansible_hostname }}"}])
+    done = play(playbook, nodes, "--check", groups={"swarm_workers": ["w1"], "swarm_managers": ["m1"]}, plans=NOTHING)
+    assert "m1" in gathered(tmp_path), done.output
+    assert "uses facts of" not in done.text
 
 
 def test_no_facts_are_gathered_for_the_variables_of_others(play: Play, tmp_path: Path) -> None:
