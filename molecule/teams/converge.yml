@@ -2,17 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Build the platform
-  hosts: swarm
-  become: true
-  gather_facts: false
-  roles:
-    - meshwork.swarm.validate
-    - meshwork.swarm.host
-    - meshwork.swarm.firewall
-    - meshwork.swarm.cluster
-    - meshwork.swarm.ingress
-    - meshwork.swarm.networks
+- name: Build the platform and the blog
+  ansible.builtin.import_playbook: ../../examples/own-project/site.yml
 
 - name: Deploy the applications
   hosts: swarm

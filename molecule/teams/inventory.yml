@@ -2,12 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The platform team owns the networks, and decides who can reach a port.
+# The nodes of the lab have only this image.
 swarm:
   vars:
-    swarm_ingress: {subnet: 10.42.0.0/24}
-    swarm_networks:
-      - {name: shared, subnet: 10.42.1.0/24}
-      - {name: payments, subnet: 10.42.2.0/24, allowed_teams: [shop]}
-    swarm_published:
-      - {port: 9100, sources: [peers]}
+    cache_image: meshwork-lab:1
+    blog_image: meshwork-lab:1
+    blog_port: 8080

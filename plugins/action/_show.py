@@ -27,6 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     take,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import LAST_LINES
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.project_layout import for_this_project
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal
 
 
@@ -57,7 +58,7 @@ class ActionModule(ActionBase):
         lines = _lines(options.get("msg"))
         done = _lines(options.get("result"))
         omitted = _lines(options.get("omitted"))
-        following = _lines(options.get("next"))
+        following = for_this_project(_lines(options.get("next")), self._task, task_vars or {})
         if lines:
             Display().display("\n".join(lines))
         if "faults" in options and not has_later_report(task_vars or {}):

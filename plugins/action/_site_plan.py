@@ -44,6 +44,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     show_result,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.waves import written_services
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.project_layout import for_this_project
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, planning_run, refusal
 
 COMPLETED = {"role": "site", "tasks": "completed"}
@@ -99,7 +100,7 @@ class ActionModule(ActionBase):
         leave_out(isolated_manager(run))
         if not includes:
             # the run ends here, and the summary of the plan is its result
-            show_result((), unlisted.open_ports, unlisted.removals)
+            show_result((), unlisted.open_ports, for_this_project(unlisted.removals, self._task, task_vars or {}))
             if plan.faults:
                 return refusal(self, plan.faults)
         remember(FAULTS, plan.faults)

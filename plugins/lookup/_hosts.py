@@ -64,6 +64,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.command_line
     check_selection,
     chosen_hosts,
 )
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.project_layout import check_variables_beside
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import targeted_hosts
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import check_playbook, check_syntax
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._validate.unknown import is_only_playbook, skip_locked_files
@@ -99,6 +100,7 @@ class LookupModule(LookupBase):
         try:
             require_safeguards()
             check_playbook(playbook, variables, self._loader)
+            check_variables_beside(variables, self._loader)
             hosts = self._hosts(terms, variables)
             if playbook == "validate":
                 check_syntax(variables, self._loader, hosts)

@@ -27,7 +27,7 @@ LINK = re.compile(r"(?<!!)(\[[^\]]*\]\()([^):#]+)")
 def pages() -> list[Path]:
     """First those that docs/README.md links, in its order."""
     manual = [path for path in CHECKOUT.glob("docs/**/*.md") if not path.parent.with_suffix(".md").exists()]
-    found = sorted([*manual, *CHECKOUT.glob("inventories/**/*.md")])
+    found = sorted([*manual, *CHECKOUT.glob("inventories/**/*.md"), *CHECKOUT.glob("examples/*/*.md")])
     index = CHECKOUT / "docs" / "README.md"
     linked = [index, *((index.parent / link[2]).resolve() for link in LINK.finditer(index.read_text()))]
     return [*dict.fromkeys([*(path for path in linked if path in found), *found])]

@@ -74,10 +74,9 @@ def keep_one_worker(project: Project) -> None:
     project.types("sed -i /node3/d molecule/default/inventory/hosts.yml")
 
 
-def assert_all_passed(output: str, without_subject: int = 0) -> None:
-    assert output.count("got empty parameter set") == without_subject
-    skipped = f", {without_subject} skipped" if without_subject else ""
-    assert re.search(rf"= \d+ passed{skipped} in ", output), output[-5000:]
+def assert_all_passed(output: str) -> None:
+    assert "got empty parameter set" not in output
+    assert re.search(r"= \d+ passed in ", output), output[-5000:]
     assert re.search(r"idempotence\] .*Executed: Successful", output)
 
 
@@ -145,7 +144,6 @@ def test_the_role_of_the_page_passes_molecule_and_ansible_lint(project: Project)
         (project.folder / name).parent.mkdir(parents=True, exist_ok=True)
         (project.folder / name).write_text(text)
     project.types("git init; ansible-lint --offline --strict --profile production")
-    shutil.rmtree(project.scenario / "inventory" / "group_vars")
     keep_one_worker(project)
-    # The inventory has no ports and no networks of a service to compare, and no limit.
-    assert_all_passed(project.types(TEST), without_subject=3)
+    assert_all_passed(project.types(f"{TEST} --destroy never"))
+    assert sorted(project.on_host("node1", "docker service ls --format '{{.Name}}'").split()) == ["proxy", "shop", "web"]

@@ -22,6 +22,7 @@ PAGES = [
     CHECKOUT / "CONTRIBUTING.md",
     CHECKOUT / "SECURITY.md",
     CHECKOUT / "inventories" / "README.md",
+    *CHECKOUT.glob("examples/*/README.md"),
     CHECKOUT / "tests" / "README.md",
     *CHECKOUT.glob("roles/*/README.md"),
 ]

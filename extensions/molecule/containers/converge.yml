@@ -8,7 +8,7 @@
 - name: Configure the swarm
   ansible.builtin.import_playbook: meshwork.swarm.site
 
-# To test a role, replace the import of site with:
+# To test a role, add:
 #
 # - name: Apply the role
 #   hosts: swarm

@@ -13,6 +13,7 @@ ansible:
   cfg:
     defaults:
       callback_result_format: yaml
+      collections_path: ${MOLECULE_PROJECT_DIRECTORY}/collections:~/.ansible/collections:/usr/share/ansible/collections
       display_included_hosts: false
       display_skipped_hosts: false
       # for a project with a folder roles, for one that is a role, and for installed roles

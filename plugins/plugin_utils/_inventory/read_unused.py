@@ -83,6 +83,16 @@ def unused_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tupl
             yield str(file), _names(file)
 
 
+def files_beside(inventory: LoadedInventory, folders: Sequence[str]) -> Iterator[tuple[Path, Path, set[str]]]:
+    """Yield each file that only a playbook in one of these folders would get, its path beside the inventory, and its variables."""
+    homes = _homes(inventory)
+    applied = {os.path.realpath(file) for home in homes for file in _applied(inventory, home)}
+    for folder in dict.fromkeys(map(Path, folders)):
+        for file in _applied(inventory, folder):
+            if os.path.realpath(file) not in applied and not is_ignored(str(file)):
+                yield file, Path(*homes[:1], file.relative_to(folder)), _names(file)
+
+
 def syntax_errors(inventory: LoadedInventory, hosts: Sequence[str]) -> Iterator[str]:
     """Yield the place and the cause for each file of these hosts that is not valid YAML. Ansible would stop, and name no file."""
     known = [inventory.hosts[name] for name in hosts if name in inventory.hosts]

@@ -76,10 +76,16 @@ def _lacks(own: Variables, path: str, names: set[str]) -> bool:
     return bool(ours) and not any(place.partition(":")[0] == short_path(path) for place in places)
 
 
-def _names_for_us(own: Variables) -> set[str]:
-    """Return our variables, and those that their templates use."""
+def our_names() -> set[str]:
+    """Return the variables that describe a swarm."""
     names = set(VARIABLES)
     for role in (*ROLES_OF_SITE, "edge"):
         names.update(variables_by_role()[role])
+    return names
+
+
+def _names_for_us(own: Variables) -> set[str]:
+    """Return our variables, and those that their templates use."""
+    names = our_names()
     names.update(referenced_names([own.raw[name] for name in names if name in own.raw]))
     return names.difference(own.ignored, FOREIGN_VALUES)

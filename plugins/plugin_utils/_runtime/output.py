@@ -7,6 +7,7 @@
 import contextvars
 import functools
 import json
+import re
 import shlex
 import uuid
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -47,6 +48,7 @@ REPORTING_ROLES = (
 )
 """These roles do all their work, and their last task fails for the faults. In the others, the task with the fault fails."""
 FOLLOWING = "following"
+GROUP_VARIABLES = ("swarm_group", "swarm_managers_group", "swarm_workers_group")
 """The commands that the routes of the edge need after this run."""
 UNCHECKED = "unchecked"
 """The updated services that stay after a failed release."""
@@ -229,9 +231,9 @@ def _with_command(text: str) -> str:
         if context.CLIARGS.get(option):
             words.append(flag)
     for name, value in extra_variables().items():
-        if name in ("swarm_group", "swarm_managers_group", "swarm_workers_group"):
+        if name in GROUP_VARIABLES:
             words += ["-e", f"{name}={value}"]
-    return text.replace("ansible-playbook meshwork.", f"{shlex.join(words)} meshwork.")
+    return re.sub(r"ansible-playbook(?= [^-])", lambda _found: shlex.join(words), text)
 
 
 def is_ours(variables: Json) -> bool:

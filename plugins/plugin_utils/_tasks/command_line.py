@@ -55,7 +55,7 @@ def check_extra_variables(name: str, variables: Mapping[str, Any], loader: Any, 
     mistakes = [mistyped for mistyped in find_mistyped(command) if not _is_vault(mistyped.extra.file)]
     if not mistakes:
         return
-    used = referenced_names([command_plays(loader), *_inventory_values(variables, loader)])
+    used = referenced_names([command_plays(loader), *inventory_values(variables, loader)])
     # the user's own tasks, and our other playbooks, can read any variable
     alone = runs_alone(loader)
     problems = []
@@ -126,7 +126,7 @@ def chosen_hosts(name: str, value: Any, hosts: Sequence[str]) -> list[str]:
 def check_node_in_inventory(name: str, variables: Mapping[str, Any], loader: Any, hosts: Sequence[str]) -> None:
     """Raise SwarmError if the inventory names some hosts in a variable such as reboot_node, which only counts with -e."""
     scope = _scope(variables, hosts)
-    for values in _inventory_values(variables, loader):
+    for values in inventory_values(variables, loader):
         if name in values and leaves_out_hosts(values[name], scope):
             raise SwarmError(f"{name}: the playbook does not read it from the inventory. Remove it there, and use -e {name}=HOST.")
 
@@ -172,7 +172,7 @@ def _is_vault(file: str) -> bool:
     return Path(file).is_file() and bool(is_encrypted(Path(file).read_bytes()))
 
 
-def _inventory_values(variables: Mapping[str, Any], loader: Any) -> list[Mapping[str, Any]]:
+def inventory_values(variables: Mapping[str, Any], loader: Any) -> list[Mapping[str, Any]]:
     """Return the variables of each host. The keyword `hosts` does not see them, so the inventory is read again."""
     inventory = InventoryManager(loader, variables["ansible_inventory_sources"])
     manager = VariableManager(loader, inventory)

@@ -20,3 +20,13 @@ def test_only_the_shop_reaches_its_backend(hosts: Hosts, lab: Machines) -> None:
     assert fetch(host, shop, backend)
     assert lab.lookup("node1", exporter, "checkout") == set()
     assert host.run(f"docker exec {exporter} timeout 5 wget -q -O - http://{backend}:8080/").failed
+
+
+def test_the_example_project_has_run_all_three_roles(hosts: Hosts, lab: Machines) -> None:
+    for name, host in hosts.items():
+        assert host.file("/etc/motd").contains("Ansible manages this host")
+        assert lab.curl(f"http://{lab.addresses[name]}:8082/")
+    host = hosts["node1"]
+    blog = task(host, "blog")
+    assert host.check_output(f"docker exec {blog} cat /run/secrets/blog_password") == "example-password"
+    assert lab.lookup("node1", blog, "cache")

@@ -13,4 +13,4 @@ class TestSwapped(Publishing):
 
 def test_exclusive_removed_only_the_former_service_of_its_team(hosts: Hosts) -> None:
     names = hosts["node1"].check_output("docker service ls --format '{{.Name}}'").split()
-    assert sorted(names) == ["exporter", "shop"]
+    assert sorted(names) == ["blog", "cache", "exporter", "shop"]
