@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.objects import CONTENTS
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import keep_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import is_ours, warn_once
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import in_our_playbook, is_ours, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.records import RECEIPT
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import end_with_ansible
@@ -66,6 +66,9 @@ class ActionModule(ActionBase):
             self._remove_tmp_path(self._connection._shell.tmpdir)
         result = reduce(merge_results, results)
         result.pop(RECEIPT, None)
+        if result.get("failed") and in_our_playbook(task_vars or {}):
+            # Ansible would print all options of the services below the message
+            result.pop("services", None)
         if before:
             # only the tasks of our roles share a run, and none of them is in the background
             self._supports_async = False

@@ -103,6 +103,7 @@ CONSEQUENCES: tuple[Check, ...] = (
     checks_data.check_volumes,
     checks_data.check_covered,
     checks_data.check_databases,
+    checks_data.check_pins,
     checks_published.check_dead_ports,
     checks_published.check_programs,
     checks_destinations.check_udp_flows,

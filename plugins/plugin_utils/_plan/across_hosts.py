@@ -34,7 +34,6 @@ from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
 from .._roles.preflight_role.tasks import REGISTERED, WITH_PLAN, collect_preflight_messages
-from .._roles.stacks_role.renamed import renamed_stacks
 from .._roles.volumes_role.folders import empty_folders
 from .._roles.volumes_role.tasks import loose_databases
 from .combined import SitePlan, plan_site
@@ -60,7 +59,7 @@ def whole_plan(run: Run) -> SitePlan:
         problems += found.get("problems", ())
         warnings += found.get("warnings", ())
         faults += found.get("faults", ())
-    problems += [*empty_folders(run, plans), *renamed_stacks(run, plans)]
+    problems += empty_folders(run, plans)
     # with a mistake in a variable, its networks can be incomplete
     if not problems and run.selects("networks"):
         compared = judge_local_networks(run, LIVE_MANAGER_INFO)

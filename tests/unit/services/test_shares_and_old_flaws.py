@@ -132,4 +132,7 @@ def test_the_number_before_a_new_mount_is_no_earlier_number(swarm):
 def test_tasks_that_already_lack_a_node_stop_only_more_replicas(swarm, change, is_refused):
     swarm.create(WEB | {"placement": {"replicas_max_per_node": 1}})
     scale_with_cli(swarm, 5)
+    # the fake also starts the tasks for which Docker has no node
+    tasks = swarm.engine.managed().tasks
+    tasks[:] = {task["NodeID"]: task for task in tasks}.values()
     assert swarm.deploy({"name": "db"} | change, wait=False).startswith("refused") == is_refused

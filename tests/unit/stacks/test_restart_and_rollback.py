@@ -270,6 +270,15 @@ def test_a_rollback_that_would_part_a_database_from_its_data_changes_nothing(app
     assert app.images()["web"] == "app:2"
 
 
+def test_a_rollback_starts_no_older_major_version_on_the_files_of_a_newer_one(app):
+    app.services["wiki"] = {"image": "mariadb:10.11", "volumes": ["wiki:/var/lib/mysql"]}
+    app.compose["volumes"]["wiki"] = {}
+    assert not app.deploy()["failed"]
+    app.services["wiki"]["image"] = "mariadb:11.8"
+    assert not app.deploy()["failed"]
+    assert "Keep mariadb:11.8" in app.rollback()["msg"]
+
+
 def test_a_record_is_history_after_a_change_by_another_client(app):
     app.deploy(APP_IMAGE="app:2")
     update_by_hand(app, "web", Image="app:hotfix")

@@ -31,6 +31,7 @@ from ..._operations.job_timers.read_results import last_result
 from ..._services.endpoints.stopped import IS_STOPPED, without_stops
 from ..._services.http_checks.model import check_labels, collect_checks
 from ..._services.jobs.reservations import leftovers
+from ..._services.spec.auto_pin import has_auto_pin
 from ..._services.spec.completion import completed_tasks
 from ..._services.spec.dead_ports import dead_ports, without_bound
 from ..._services.spec.local_data import ABANDON_LABEL, AWAITS_LABEL, DISPOSABLE_LABEL, HOLD_LABEL, STOPPED_LABEL, label_entries, local_data
@@ -174,6 +175,7 @@ def _service(document: Document, networks: Mapping[str, str], nodes: Sequence[It
         "held": HOLD_LABEL in (spec.get("Labels") or {}),
         "data": [volume.target for volume in local_data(spec) if volume.kind == "volume"],
         "abandoned": [*label_entries(spec, ABANDON_LABEL), *label_entries(spec, DISPOSABLE_LABEL)],
+        "pinned_for_data": has_auto_pin(spec) and any(data.has_state for data in local_data(spec)),
         "restore": restore_labels(spec),
         "cutover": IS_STOPPED in without_stops(document),
         "restart": str((template.get("RestartPolicy") or {}).get("Condition") or "any"),

@@ -18,6 +18,7 @@ from ansible.module_utils.secrets import register_secrets
 
 from ..._base.core.context import ClusterContext
 from ..._base.core.errors import EngineUnreachable, MissingLibrary
+from ..._base.core.item import STACK_LABEL
 from ..._base.core.table import Document, Json, dig
 from ..._base.engine import client
 from ..._base.engine.client import Engine
@@ -26,11 +27,14 @@ from ..._base.system.host import Host
 from ..._base.system.port_limits import read_limits
 from ..._cluster.membership.model import instant
 from ..._cluster.membership.read_interfaces import interfaces
+from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import TASK_LABEL
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import container_name, overlays, with_services
 from ..._services.spec.listeners import OpenPorts
+from ..._services.spec.local_data import is_pinned, local_data, state_of
 from ..._services.spec.read_listeners import read_listeners, read_published, with_containers
+from ..._services.spec.takeover import DEFINED_BY, INVENTORY, PART, STACK
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
 
 _CONSTRAINTS = ("TaskTemplate", "Placement", "Constraints")
@@ -84,6 +88,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
         cluster.update(read_published(engine))
+        cluster["_with_state"] = read_services_with_state(engine)
     if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
         cluster["_volumes"] = read_volume_names(engine)
@@ -127,6 +132,21 @@ def info_options() -> dict[str, Any]:
     }
 
 
+def read_services_with_state(engine: Engine) -> list[Json]:
+    """List the services with local data, and the others of their stacks. A new entry can be one of them under a new name."""
+    listed = []
+    for service in engine.get("/services") or ():
+        spec = service["Spec"]
+        labels = spec.get("Labels") or {}
+        found = {"name": spec["Name"], "stack": labels.get(STACK_LABEL, ""), "team": labels.get(TEAM_LABEL, "")}
+        found["of_inventory"] = labels.get(DEFINED_BY) in (INVENTORY, STACK, PART)
+        found["sources"] = [data.source for data in state_of(spec) if data.is_for_one_task]
+        found["runs"] = bool(dig(spec, _REPLICAS)) or "Global" in (spec.get("Mode") or {})
+        listed.append(found)
+    stacks = {found["stack"] for found in listed if found["sources"]} - {""}
+    return [found for found in listed if found["sources"] or found["stack"] in stacks]
+
+
 def read_bound_services(engine: Engine) -> list[Json]:
     """List the replicated services that have constraints and local data."""
     bound = {service["ID"]: _with_data(service["Spec"]) for service in engine.get("/services") or () if _can_be_bound(service["Spec"])}
@@ -151,9 +171,8 @@ def _can_be_bound(spec: Document) -> bool:
 
 
 def _with_data(spec: Document) -> Json:
-    # Python compiles these files in each run, and many swarms do not need them
+    # Python compiles this file in each run, and many swarms do not need it
     from ..._services.local_data.database_mounts import database_mounts
-    from ..._services.spec.local_data import is_pinned, local_data
 
     return {
         "name": spec["Name"],

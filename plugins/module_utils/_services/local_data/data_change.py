@@ -54,6 +54,8 @@ class Change:
     """False if the service still has the spec of its creation."""
     worked: Document | None = None
     """The spec of the last release that worked, if the current one has not."""
+    neighbors: Sequence[Document] = ()
+    """For a new service: the specs of those that are neither in the run nor in its stack."""
     known_tasks: int | None = None
     """If the step only restarts or scales the service: the most tasks that it has had."""
 

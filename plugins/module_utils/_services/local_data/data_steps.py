@@ -15,7 +15,7 @@ from ..._base.core.plan import Problem, Step
 from ..._base.core.table import Document, dig
 from ..registries.logins import Logins, registry_for
 from ..secrets.use import CAN_ROLL_BACK
-from ..spec.auto_pin import with_pin_of
+from ..spec.auto_pin import with_pin_of, without_auto_pin
 from ..spec.image_names import image_name_of, image_of
 from ..spec.local_data import AWAITS_LABEL, STOPPED_LABEL, LocalData, Storage, is_pinned, mounts_of, state_of, written_data
 from ..spec.model import is_job
@@ -25,7 +25,7 @@ from .database_mounts import Files
 from .homes import labeled_nodes
 from .layouts import name_and_tag
 from .lost_data import anonymous_volumes, hidden_data, misplaced_volume, other_nodes, spread_data
-from .repeats import known_tasks
+from .repeats import is_unused_cluster, known_tasks
 from .risks import DataReport, Risk, report
 from .writers import crowded_database, second_writers
 
@@ -89,6 +89,8 @@ def judge_steps(
     databases_in = _databases_by_source({**planned, **before}.values(), facts.images)
     removed = [before[step.name] for step in steps if step.action == "remove" and step.name not in created]
     first_starts = {name: spec for name, spec in planned.items() if name not in before or _awaits_restore(before[name])}
+    in_run = {entry.name for entry in entries} | {step.name for step in steps}
+    unlisted = [spec for name, spec in before.items() if name not in in_run and mounts_of(spec)]
     new_specs = list(first_starts.values())
     backups_of = grouped((backup.service, backup) for backup in facts.backups)
     risks: list[tuple[str, Risk]] = []
@@ -101,8 +103,10 @@ def judge_steps(
         recreated = service is not None and entry.name in created
         tasks = facts.tasks.get(service.id) if service else ()
         running_image = facts.running_images.get(service.id) if service else None
+        # the pin of a service that has never run keeps it with no data
+        is_unused = service is not None and is_unused_cluster(service.document, tasks or ())
         change = Change(
-            before.get(entry.name),
+            without_auto_pin(before[entry.name]) if is_unused else before.get(entry.name),
             after,
             nodes,
             tasks=tasks,
@@ -116,6 +120,7 @@ def judge_steps(
             reverts=bool(service and _reverts(service.document, after)),
             was_updated=bool(service and service.document.get("PreviousSpec")),
             worked=facts.worked.get(entry.name),
+            neighbors=() if service else [spec for spec in unlisted if not _stack(after) or _stack(spec) != _stack(after)],
             known_tasks=known_tasks(service.document, after, nodes) if service and not recreated else None,
         )
         if "mounts" in entry.values and not change.replaces_tasks and not is_job({"Spec": after}):

@@ -17,7 +17,7 @@ from functools import cached_property
 
 from ..._base.core.table import Document, dig
 from ..spec.image_names import image_of
-from ..spec.local_data import LocalData, is_within, mounts_of, written_data
+from ..spec.local_data import LocalData, is_within, mounts_of, state_of, written_data
 from .layouts import DATA_FOLDERS, MONGO, MONGO_CONFIG, POSTGRES_HOME, SERVERS, Layout, layout_of, name_and_tag, variables
 
 _DATABASE_PATHS = (
@@ -40,6 +40,12 @@ _SETTINGS = re.compile(r"\.(conf|cnf|ya?ml|xml|ini|toml)\b|./(conf|config|local)
 def database_mounts(spec: Document) -> list[LocalData]:
     """Return the mounts with the files of a database, as far as the spec alone shows them."""
     return Files(spec).databases
+
+
+def possible_settings(spec: Document) -> list[LocalData]:
+    """Return the state of a service if all of it is in folders of the host, which a program may only read. A database writes."""
+    state = list(state_of(spec))
+    return [] if database_mounts(spec) or any(data.kind == "volume" for data in state) else state
 
 
 @dataclass(frozen=True)

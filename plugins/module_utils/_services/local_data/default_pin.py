@@ -25,8 +25,9 @@ from ..spec.local_data import (
 from ..spec.schedule import schedule_of
 from ..spec.scheduling import Candidates
 from .data_change import one_task_per_node
-from .database_mounts import database_mounts
+from .database_mounts import database_mounts, possible_settings
 from .homes import Homes, Subject
+from .risks import read_only_first
 
 CONSTRAINTS = "placement.constraints"
 
@@ -65,7 +66,10 @@ class DefaultPins(Homes):
 
     def _stay_together(self, service: Subject, bound: str) -> bool:
         """Return whether several replicas have the default pin. They follow a volume that they read, and get none for their own data."""
-        state = state_of(service.spec, self.storage)
+        if bound and "image" not in service.item.values and service.replicas <= max(service.replicas_before, service.earlier_replicas):
+            # a restart or a scale to an earlier number leaves the tasks with their data
+            return True
+        state = [data for data in state_of(service.spec, self.storage) if data.is_for_one_task]
         is_cluster = any(declares(service.spec, CONCURRENT_LABEL, data) for data in database_mounts(service.spec))
         if is_cluster or one_task_per_node(service.spec) or any("{{" in data.source for data in state):
             return False
@@ -75,18 +79,19 @@ class DefaultPins(Homes):
         if has_data_there:
             reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
+            settings = possible_settings(service.spec)
             if max(service.replicas_before, service.earlier_replicas) <= 1:
-                self.problems.append(Problem(service.item.where, reason, fix))
+                self.problems.append(Problem(service.item.where, reason, read_only_first(settings, fix)))
             elif "image" in service.item.values and not self.rolls_back and not database_mounts(service.spec):
                 # another client has scaled it. That stops no `scale` and no rollback. A database has its own fault, which no pin mends
                 reason = f"all its {service.replicas} replicas run on one node, and write to the same files: {reason}"
-                self.faults.append(Problem(service.item.where, reason, f"Set `replicas: 1`. {fix}"))
+                self.faults.append(Problem(service.item.where, reason, read_only_first(settings, f"Set `replicas: 1`. {fix}")))
         return has_data_there
 
     def _follows_others(self, name: str) -> bool:
         """Return whether a service belongs on the node of those whose data it mounts: it is a job, or only reads."""
         user = self._users.by_name.get(name)
-        return bool(user and (user.is_job or not user.written))
+        return bool(user and (user.is_job or not (user.written or user.has_own_volume)))
 
     def _node_of_owners(self, service: Subject) -> Item | None:
         """Find the node of the pinned services whose data a job or a reader mounts, if it can run there."""

@@ -32,16 +32,21 @@ from ..spec.local_data import (
     is_released,
     label_entries,
     local_data,
+    state_of,
 )
 from ..spec.node_size import fits
 from ..spec.placement import matching_nodes, meets
 from ..spec.scheduling import Candidates
 from ..spec.tasks import is_running, last_created
 from .data_change import data_nodes, requested_tasks, started_tasks, suitable_nodes
-from .database_mounts import database_mounts
-from .repeats import earlier_replicas
+from .database_mounts import database_mounts, possible_settings
+from .repeats import earlier_replicas, is_unused_cluster
+from .risks import read_only_first
 from .sharing import User
 from .users import Users
+
+UNREAD = ""
+"""The key in `volume_nodes` of the nodes whose hosts did not answer. No volume has this name."""
 
 
 def node_label(service: str) -> str:
@@ -97,6 +102,13 @@ class Subject:
     def earlier_replicas(self) -> int:
         """The replicas before its last update, if the entry only scales or restarts it. Otherwise 0."""
         return earlier_replicas(self.current.document) if self.current and "image" not in self.item.values else 0
+
+    @property
+    def is_unused_cluster(self) -> bool:
+        """Whether each of its tasks gets its own volume, and none has run yet."""
+        if self.current:
+            return is_unused_cluster(self.current.document, self.tasks)
+        return is_unused_cluster({"Spec": self.spec}, ())
 
     @property
     def abandoned(self) -> list[str]:
@@ -303,7 +315,20 @@ class Homes:
         if service.values.get("pinned") is False:
             fix += ". Also remove `pinned: false`"
         fix += f". No copy is deleted. If the data may be lost, name the mount in the label {DISPOSABLE_LABEL}"
-        return Problem(service.item.where, reason, f"{fix}. If all nodes have the same files, use {SHARED_LABEL}")
+        fix += f". If all nodes have the same files, use {SHARED_LABEL}"
+        return Problem(service.item.where, reason, read_only_first(possible_settings(service.spec), fix))
+
+    def check_unread_nodes(self, service: Subject) -> None:
+        """Refuse to choose a node for a new service while one that can have its data cannot be read. A restore brings its own data."""
+        suitable = Candidates(self.nodes).suitable(service.values)
+        unread = [node for node in suitable if node.id in self.volume_nodes.get(UNREAD, ()) and not service.abandons(node)]
+        state = state_of(service.spec, self.storage)
+        if service.current or AWAITS_LABEL in (service.spec.get("Labels") or {}) or not (unread and state and len(suitable) > 1):
+            return
+        names = ", ".join(map(name_and_hostname, unread))
+        reason = f"{names} did not answer, and can have its {', '.join(map(str, state))}. On another node, it would start empty"
+        fix = "Run again when all hosts answer, or choose its node with the constraint `node.hostname == HOSTNAME`"
+        self.problems.append(Problem(service.item.where, reason, fix))
 
     def emptiest(self, service: Subject) -> Item | None:
         """Choose the active node with the fewest pinned services."""

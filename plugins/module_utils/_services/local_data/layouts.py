@@ -31,6 +31,8 @@ class _Product:
     folder: str
     publisher: str = "library"
     has_volume: bool = True
+    major_parts: int = 1
+    """How many numbers of a version make up the major one, such as two in MariaDB 10.11."""
 
 
 _PRODUCTS = {
@@ -40,13 +42,13 @@ _PRODUCTS = {
     "timescaledb": _Product(_POSTGRES, "timescale"),
     "timescaledb-ha": _Product("/home/postgres/pgdata/data", "timescale", has_volume=False),
     "postgresql": _Product("/bitnami/postgresql/data", "bitnami", has_volume=False),
-    "mariadb": _Product(_MYSQL),
-    "mysql": _Product(_MYSQL),
-    "mysql-server": _Product(_MYSQL, "mysql"),
-    "percona": _Product(_MYSQL),
-    "percona-server": _Product(_MYSQL, "percona"),
-    "mongo": _Product(MONGO),
-    "mongodb": _Product("/bitnami/mongodb/data", "bitnami", has_volume=False),
+    "mariadb": _Product(_MYSQL, major_parts=2),
+    "mysql": _Product(_MYSQL, major_parts=2),
+    "mysql-server": _Product(_MYSQL, "mysql", major_parts=2),
+    "percona": _Product(_MYSQL, major_parts=2),
+    "percona-server": _Product(_MYSQL, "percona", major_parts=2),
+    "mongo": _Product(MONGO, major_parts=2),
+    "mongodb": _Product("/bitnami/mongodb/data", "bitnami", has_volume=False, major_parts=2),
     "cassandra": _Product("/var/lib/cassandra"),
     "clickhouse-server": _Product("/var/lib/clickhouse", "clickhouse"),
     "couchdb": _Product("/opt/couchdb/data"),
@@ -100,6 +102,23 @@ def name_and_tag(image: str) -> tuple[str, str]:
 def is_newest_postgres(image: str) -> bool:
     """Return whether a tag of the official image follows each new major version."""
     return bool(re.fullmatch("postgres:(latest|alpine|trixie|bookworm)", ImageName.parse(image).tag))
+
+
+def is_older_major(image: str, than: str) -> bool:
+    """Return whether the tags of two images of a known server show that the first has an older major version."""
+    (name, tag), (other_name, other_tag) = name_and_tag(image), name_and_tag(than)
+    if name != other_name or name not in _PRODUCTS:
+        return False
+    version, other = (_numbers(each)[: _PRODUCTS[name].major_parts] for each in (tag, other_tag))
+    # the tag 11 can mean 11.8
+    known = min(len(version), len(other))
+    return version[:known] < other[:known]
+
+
+def _numbers(tag: str) -> list[int]:
+    """Return the version at the beginning of a tag. The hash of a commit and a date are none."""
+    found = re.match(r"v?(\d{1,2}(\.\d+)*)(-|$)", tag)
+    return [int(number) for number in found[1].split(".")] if found else []
 
 
 def _by_name(image: str, targets: Collection[str]) -> Layout:

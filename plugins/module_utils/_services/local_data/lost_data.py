@@ -37,8 +37,8 @@ from ..spec.placement import matching_nodes
 from .data_change import Change, is_global, one_task_per_node, requested_tasks, suitable_nodes
 from .database_mounts import Files
 from .homes import labeled_nodes
-from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, name_and_tag
-from .risks import DATA, SOURCE, Risk, rescue
+from .layouts import FOLDER_FOR_EACH_VERSION, is_newest_postgres, is_older_major, name_and_tag
+from .risks import DATA, SOURCE, Risk, read_only_first, rescue
 
 
 def hidden_data(change: Change) -> Iterator[Risk]:
@@ -55,7 +55,8 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
         if not data.has_state and data not in databases:
             continue
         # the label alone does not make a new version start: it also needs another place
-        cannot_start = _new_major(change) and data in new.databases and (new.lacks_volume or new.opens_files_of(old, data))
+        has_other_version = _new_major(change) or _is_downgrade(change)
+        cannot_start = has_other_version and data in new.databases and (new.lacks_volume or new.opens_files_of(old, data))
         if (change.abandons(data) and not cannot_start) or declares(new.spec, DISPOSABLE_LABEL, data):
             continue
         if old.lacks_volume and old.folder_is_certain and data in databases:
@@ -98,13 +99,23 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
     in_use = (has_served and not change.reverts) or STOPPED_LABEL in (old.spec.get("Labels") or {})
     major = _new_major(change)
     is_repair = not in_use and change.tasks_before and any(mount.source == data.source for mount in written_data(new.spec))
-    if is_repair or (major and change.reverts):
+    is_downgrade = _is_downgrade(change)
+    if is_repair or ((major or is_downgrade) and change.reverts):
         return
     if major:
         yield Risk(
             f"its database in {DATA} is of PostgreSQL {old.layout.major}. PostgreSQL {major} fails on it, or starts without these files",
             f'Keep version {old.layout.major}, or load a dump into a new volume: see "Upgrade PostgreSQL" in docs/data/databases.md. '
             f"With the new volume, add the service label {ABANDON_LABEL}={SOURCE}",
+            [data],
+            certain=in_use,
+        )
+    elif is_downgrade:
+        newer, older = (":".join(name_and_tag(image_of(files.spec))) for files in (old, new))
+        yield Risk(
+            f"{newer} has used its database in {DATA}. {older} is an older major version, which can fail on these files or damage them",
+            f"Keep {newer}. To roll back only the other services, name them in `-e service=`. "
+            f"To return, load a dump into a new volume, and add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
         )
@@ -134,6 +145,12 @@ def _new_major(change: Change) -> str:
     if not new and not same_tag and is_newest_postgres(image) and old.isdigit() and int(old) < FOLDER_FOR_EACH_VERSION:
         return f"{FOLDER_FOR_EACH_VERSION} or newer"
     return new if new != old else ""
+
+
+def _is_downgrade(change: Change) -> bool:
+    """Return whether a server gets an older major version. That of PostgreSQL must not change at all."""
+    is_server = change.old.runs_server and not change.old.layout.major
+    return is_server and is_older_major(image_of(change.after), image_of(change.old.spec))
 
 
 def _ran_until_update(change: Change, data: LocalData) -> bool:
@@ -271,21 +288,24 @@ def spread_data(change: Change) -> Iterator[Risk]:
         f"If the data may be lost, add the service label {DISPOSABLE_LABEL}={SOURCE}",
         f"If all nodes have the same files, use {SHARED_LABEL}",
     ]
-    if any(data.kind == "folder" for data in spread):
-        fixes.append("If it only reads a folder, mount that read-only")
     if any(_can_be_of_member(change, data) for data in spread):
         targets = ",".join(data.target for data in spread)
         cluster = f"If its servers replicate their data, add the service label {CONCURRENT_LABEL}={targets}"
         fixes.insert(0 if any(data.is_for_each_slot for data in spread) else 1, cluster)
     reason = f"Docker can start each of its {change.tasks_after} tasks on another node, where {DATA} is empty or old"
-    yield Risk(reason, ". ".join(fixes), spread)
+    yield Risk(reason, _with_read_only(change, spread, ". ".join(fixes)), spread)
+
+
+def _with_read_only(change: Change, mounts: Sequence[LocalData], fix: str) -> str:
+    """A database writes to its files, and so does a task to a volume of its own."""
+    return fix if any(_can_be_of_member(change, data) for data in mounts) else read_only_first(mounts, fix)
 
 
 def _must_be_one_copy(change: Change, data: LocalData) -> bool:
     if _can_be_of_member(change, data):
         # the members of a cluster get the data from each other
         return not declares(change.after, CONCURRENT_LABEL, data)
-    return data.has_state and data not in change.shared
+    return data.is_for_one_task and data not in change.shared
 
 
 def _can_be_of_member(change: Change, data: LocalData) -> bool:
@@ -346,6 +366,9 @@ def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], 
     if change.tasks_before <= 1 and not is_global(before):
         move = f"meshwork.swarm.move_volume -e move_volume_service={change.name} -e move_volume_node=NODE"
         fix = f"To move the data, leave out the constraint, and run the playbook `{move}`"
+    if all(data.kind == "folder" for data in local):
+        # on another node, a volume is also empty for a reader
+        fix = _with_read_only(change, local, fix)
     accept = f"add the service label {ABANDON_LABEL}={','.join(sorted(map(hostname, left)))}"
     if change.changes_nodes:
         # the nodes change before the service would get a label

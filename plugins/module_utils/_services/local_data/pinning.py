@@ -191,6 +191,7 @@ class Pins(DefaultPins):
         if copies and not node:
             return _unchanged(service, bound)
         if not node and not bound:
+            self.check_unread_nodes(service)
             node = self.emptiest(service)
             if self.nodes and not node:
                 self.problems.append(Problem(where, "it cannot be pinned, because no active node can run it", "check its `placement`"))
@@ -209,6 +210,11 @@ class Pins(DefaultPins):
             return False, ""
         if service.values["pinned"] is False:
             return self._no_pin(service, bound)
+        if service.is_unused_cluster and service.replicas != 1:
+            # a later scale would gather all members on one node. Docker can have forgotten a task, so a label keeps the node of a pin
+            if bound and not service.replicas:
+                self.remember(service.name, next(iter(self.bound_copies(service, bound)), None))
+            return False, ""
         if service.replicas > 1 and not self._stay_together(service, bound):
             if not service.current:
                 self.remember(service.name, None)
@@ -239,6 +245,7 @@ class Pins(DefaultPins):
                 self._ask_for_node(service)
             return False, ""
         if not node or self._must_leave(service, node):
+            self.check_unread_nodes(service)
             node = self.emptiest(service)
         if not node or (not bound and self._must_wait(service, node)):
             return _unchanged(service, bound)
@@ -270,8 +277,9 @@ class Pins(DefaultPins):
 
     def _has_unknown_data(self, service: Subject) -> bool:
         """Return whether a service of which no task is left can have data on some node."""
-        is_job = service.values.get("mode") in JOBS
-        return bool(service.current and not is_job and (service.values["pinned"] is True or state_of(service.before, self.storage)))
+        if service.values.get("mode") in JOBS or service.is_unused_cluster:
+            return False
+        return bool(service.current and (service.values["pinned"] is True or state_of(service.before, self.storage)))
 
     def _must_leave(self, service: Subject, node: Item) -> bool:
         """Return whether a pin needs another node. The label alone moves nothing: it can be left from an earlier change."""

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Recognizes a restart, and the return to an earlier number of replicas. These give a service no flaw that it has not had."""
+"""What the current and the previous spec of a service say about the tasks that it has had.
+
+A restart, and the return to an earlier number of replicas, give a service no flaw that it has not had.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +14,18 @@ from collections.abc import Sequence
 from ..._base.core.item import Item
 from ..._base.core.table import Document, dig
 from ..spec.auto_pin import without_auto_pin
-from ..spec.local_data import CONCURRENT_LABEL, DISPOSABLE_LABEL, SHARED_LABEL, label_entries, mounts_of
-from .data_change import requested_tasks
+from ..spec.local_data import (
+    AWAITS_LABEL,
+    CONCURRENT_LABEL,
+    DISPOSABLE_LABEL,
+    SHARED_LABEL,
+    STOPPED_LABEL,
+    is_pinned,
+    label_entries,
+    mounts_of,
+    state_of,
+)
+from .data_change import requested_tasks, started_tasks
 
 
 def is_repeat(service: Document, after: Document, nodes: Sequence[Item]) -> bool:
@@ -23,7 +36,8 @@ def is_repeat(service: Document, after: Document, nodes: Sequence[Item]) -> bool
 
 def known_tasks(service: Document, after: Document, nodes: Sequence[Item]) -> int | None:
     """Return the most tasks that a service has had with the options of an update. None if it does more than restart or scale."""
-    if _options(service["Spec"]) != _options(after):
+    loses_pin = is_pinned(service["Spec"]) and not is_pinned(after)
+    if loses_pin or _options(service["Spec"]) != _options(after):
         return None
     return max(requested_tasks(service["Spec"], nodes), earlier_replicas(service))
 
@@ -34,6 +48,16 @@ def earlier_replicas(service: Document) -> int:
     if not previous or _places(previous) != _places(service["Spec"]):
         return 0
     return int(dig(previous, ("Mode", "Replicated", "Replicas")) or 0)
+
+
+def is_unused_cluster(service: Document, tasks: Sequence[Document]) -> bool:
+    """Return whether a service with a volume for each task has 0 replicas, and shows no sign that it ever had more."""
+    spec = service["Spec"]
+    if started_tasks(tasks) or {AWAITS_LABEL, STOPPED_LABEL}.intersection(spec.get("Labels") or ()):
+        return False
+    if requested_tasks(spec, ()) or requested_tasks(service.get("PreviousSpec") or spec, ()):
+        return False
+    return any(data.is_for_each_slot for data in state_of(spec))
 
 
 def _options(spec: Document) -> tuple[object, ...]:

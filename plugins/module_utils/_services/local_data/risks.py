@@ -53,6 +53,12 @@ class LooseDatabase:
     """Whether the spec of the service shows this, too."""
 
 
+def read_only_first(mounts: Sequence[LocalData], fix: str) -> str:
+    """Put the advice that costs least before another one. Many files mount settings without `:ro`."""
+    targets = ", ".join(dict.fromkeys(data.target for data in mounts))
+    return f"If it only reads {targets}, mount that with `:ro`. {fix}" if mounts else fix
+
+
 def rescue(folder: str, target: str) -> str:
     """Explain how to move a running database from an anonymous volume to a named one.
 

@@ -41,6 +41,8 @@ class User:
     """Whether a pin or a constraint keeps it there."""
     program: str
     is_job: bool
+    has_own_volume: bool
+    """Whether it has local data with a template in its name, which no other service mounts."""
 
     def bind(self, node: Item) -> None:
         self.home = node
@@ -84,6 +86,7 @@ def user_of(spec: Document, current: Document, tasks: Sequence[Document], nodes:
         is_bound=names_one_node(dig(spec, ("TaskTemplate", "Placement", "Constraints")) or (), nodes),
         program=name_and_tag(image_of(spec))[0],
         is_job=is_job({"Spec": spec}),
+        has_own_volume=any("{{" in data.source for data in state_of(spec, storage)),
     )
 
 

@@ -22,7 +22,7 @@ from ..spec.model import is_job
 from ..spec.suspended_ports import mesh_ports
 from .data_change import Change, is_global, one_task_per_node, publishes_host_port, requested_tasks, suitable_nodes
 from .layouts import name_and_tag
-from .risks import DATA, SOURCE, Risk
+from .risks import DATA, SOURCE, Risk, read_only_first
 
 _WEB_SERVERS = ("nginx", "nginx-unprivileged", "nginx-proxy")
 _ALLOW_WRITERS = f"If the program allows several writers, add the service label {CONCURRENT_LABEL}={SOURCE}"
@@ -40,8 +40,9 @@ def second_writers(change: Change) -> Iterator[Risk]:
         if data in databases:
             yield from _database_starts_first(change, data)
             yield from _more_databases(change, data)
-        elif data.has_state and data not in change.shared and not change.repeats and not _only_serves(change.after):
+        elif data.is_for_one_task and data not in change.shared and not change.repeats and not _only_serves(change.after):
             yield from _two_writers(change, data)
+            yield from _copy_of_service(change, data)
 
 
 def _only_serves(spec: Document) -> bool:
@@ -176,15 +177,35 @@ def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
     if starts_first and (change.replaces_tasks or is_new) and not _kept_apart(change, data):
         yield Risk(
             f"with the order start-first, an old and a new task can write to {DATA} at once",
-            f"Set `update_config.order: stop-first`. {_ALLOW_WRITERS}",
+            read_only_first([data], f"Set `update_config.order: stop-first`. {_ALLOW_WRITERS}"),
             [data],
         )
     elif change.tasks_before == 1 and _crowds(change, data):
         yield Risk(
             f"with {change.tasks_after} tasks, several write to {DATA} at once",
-            f"Run one task. {_ALLOW_WRITERS}",
+            read_only_first([data], f"Run one task. {_ALLOW_WRITERS}"),
             [data],
         )
+
+
+def _copy_of_service(change: Change, data: LocalData) -> Iterator[Risk]:
+    """Yield the risk of a new service with the command, the variables and the files of one that the run leaves as it is."""
+    if change.before or not change.tasks_after or "{{" in data.source:
+        return
+    for other in change.neighbors:
+        if data not in written_data(other) or _program(other) != _program(change.after) or is_job({"Spec": other}):
+            continue
+        nodes = suitable_nodes(other, change.nodes)
+        can_meet = not _on_each_node(change, data) or any(node in nodes for node in change.destinations)
+        if can_meet and requested_tasks(other, change.nodes):
+            reason = f"it is a copy of service {other['Name']}, and both would write to {DATA} at once"
+            fix = f"If this is its new name, first remove {other['Name']} with `state: absent`. {_ALLOW_WRITERS}"
+            yield Risk(reason, read_only_first([data], fix) if data.kind == "folder" else fix, [data])
+
+
+def _program(spec: Document) -> tuple[object, ...]:
+    container = spec["TaskTemplate"]["ContainerSpec"]
+    return name_and_tag(image_of(spec))[0], container.get("Command"), container.get("Args"), sorted(container.get("Env") or ())
 
 
 def _crowds(change: Change, data: LocalData) -> bool:

@@ -15,13 +15,16 @@ from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Difference, Document, dig
 from ..._base.core.wording import describe_change
 from ..._cluster.nodes.model import node_name
+from ..local_data.database_mounts import possible_settings
 from ..local_data.pinning import KEEPS_TASKS
 from ..registries.logins import Logins
 from ..secrets.model import Named
+from ..spec.auto_pin import AUTO
 from ..spec.model import JOBS
 from ..spec.placement import matching_nodes
 from ..spec.ports import Port, describe_ports_change, ports_text
 from ..spec.schedule import SCHEDULE_LABEL
+from ..spec.spec import service_spec
 
 SUPERSEDED = " (superseded)"
 TASK_OPTIONS = KEEPS_TASKS | {"mode"}
@@ -59,8 +62,14 @@ def describe(item: Item, nodes: Sequence[Item]) -> str:
     parts += [f"{name} {text}" for name, text in lists.items() if text]
     if values.get("pinned"):
         names = [node_name(node) for pin in pins for node in matching_nodes([pin], nodes)]
-        parts.append(f"pinned to {names[0] if names else 'one node'}")
+        parts.append(f"pinned to {names[0] if names else 'one node'}{_hint_for_pin(item)}")
     return f"service {item.name}: {', '.join(parts)}"
+
+
+def _hint_for_pin(item: Item) -> str:
+    """Say how a service that only reads its folders does without the default pin."""
+    folders = possible_settings(service_spec(item, False)) if item.values["pinned"] == AUTO else ()
+    return f" (if it only reads {', '.join(data.target for data in folders)}, `:ro` avoids the pin)" if folders else ""
 
 
 def _mount_text(mount: Document) -> str:

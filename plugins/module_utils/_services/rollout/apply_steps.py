@@ -18,6 +18,7 @@ from ..endpoints.plan import Cutover
 from ..endpoints.port_change import PortChange
 from ..endpoints.port_order import PortRelease
 from ..http_checks.answers import Answer
+from ..local_data.apply_removed import await_removed_writers
 from ..planner.old_objects import ContentRemoval
 from ..progress.port_answers import new_ports
 from ..releases.unverified import CHECK, was_rolled_back
@@ -47,6 +48,8 @@ def apply_step(run: Rollout, step: Step) -> None:
         _resume(run, step)
         return
     step = _labeled(run, step)
+    if step.action == "create" and step.name:
+        await_removed_writers(run.engine, step.call.body, run.state.removed, run.deadline)
     if step.action == "rollback" and step.name not in (*run.state.updated, *run.context.roll_back):
         run.waiting.note_paused(run.progress([step.name])[0])
     prepared = with_safe_previous(run.engine, step, run.listed, run.requested.logins, step.name in run.broken)

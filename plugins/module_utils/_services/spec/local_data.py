@@ -56,7 +56,7 @@ _OF_HOST = re.compile(
     r"|\.(conf|cnf|cfg|ini|toml|ya?ml|xml|properties|env|sh|sql|pem|crt|key)$"
 )
 """Logs, files of the system, and files with settings. A program can write to these, but does not keep its state there."""
-_LOGS = re.compile(r"^/var/log(/|$)|/(nginx|apache2|httpd|tomcat|storage)/logs?$")
+_LOGS = re.compile(r"^/var/log/|/(nginx|apache2|httpd|tomcat|storage)/logs?$")
 """Paths in a container. A folder `logs` alone says too little, since Kafka keeps its data there."""
 _SCRATCH = re.compile(r"^/(var/)?run(/|$)|/\.?(tmp|temp|cache|node_modules)(/|$)")
 DATE = re.compile(r"\d{4}-\d\d-\d\d")
@@ -105,6 +105,11 @@ class LocalData:
         if self.kind == "volume":
             return True
         return not (_OF_HOST.search(posixpath.normpath(self.source)) or _belongs_to_node(self.source, Storage()))
+
+    @property
+    def is_for_one_task(self) -> bool:
+        """Whether several tasks must neither split it nor write to it at once. A log server needs its node, but logs allow both."""
+        return self.has_state and posixpath.normpath(self.target) != "/var/log"
 
 
 def local_data(spec: Document, storage: Storage | None = None) -> tuple[LocalData, ...]:
@@ -161,7 +166,7 @@ def _is_defined_by_hosts(mount: Document, spec: Document) -> bool:
 def passing_mounts(spec: Document, kinds: Collection[str] = ("volume",)) -> list[str]:
     """Return the paths of the writable mounts without a source, which each task gets empty. Those for temporary files do not count."""
     mounts = [mount for mount in mounts_of(spec) if mount.get("Type") in kinds and not mount.get("Source") and not mount.get("ReadOnly")]
-    return [data.target for data in map(_as_data, mounts) if data.has_state and not _SCRATCH.search(data.target)]
+    return [data.target for data in map(_as_data, mounts) if data.is_for_one_task and not _SCRATCH.search(data.target)]
 
 
 def _own_mounts(spec: Document, storage: Storage) -> list[Document]:

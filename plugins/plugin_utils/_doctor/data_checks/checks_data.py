@@ -10,7 +10,7 @@ from ....module_utils._base.core.node_names import with_hostname
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState
 from ....module_utils._services.local_data.risks import LooseDatabase, rescue
-from ....module_utils._services.spec.local_data import ABANDON_LABEL, DISPOSABLE_LABEL
+from ....module_utils._services.spec.local_data import ABANDON_LABEL, CONCURRENT_LABEL, DISPOSABLE_LABEL
 from ..findings.cases import TASKS, Case
 from ..findings.model import Finding, duration, listed
 
@@ -99,6 +99,24 @@ def check_databases(cluster: Cluster) -> Iterator[Case]:
                 fix=f"{rescue(database.folder, database.target)}. For a database that may be lost, add only the label",
             )
             yield Case(finding, TASKS, frozenset((host.name,)), proven=True)
+
+
+def check_pins(cluster: Cluster) -> Iterator[Case]:
+    """Report replicas that the default pin keeps on one node, as after `docker service scale`."""
+    for service in cluster.services:
+        if service.get("pinned_for_data") and service["replicas"] > 1:
+            finding = Finding(
+                id="F151",
+                host="swarm",
+                subject=f"service {service['name']}",
+                seen=f"the default pin keeps all its {service['replicas']} replicas on one node",
+                expected="",
+                cause="the pin is for one replica, and the service was scaled afterwards",
+                impact="a failure of this node stops all replicas",
+                fix=f"Run one replica. If the tasks replicate their data, name the mount in the service label {CONCURRENT_LABEL}, "
+                "and deploy it with its number of replicas. To keep them together, set `pinned: true`",
+            )
+            yield Case(finding, TASKS, frozenset(), proven=True)
 
 
 def check_covered(cluster: Cluster) -> Iterator[Case]:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from ....module_utils._base.core.table import Json
 from ....module_utils._services.http_checks.answers import read_answers, show_answers
+from ....module_utils._services.local_data.homes import UNREAD
 from ....module_utils._services.releases.unverified import summarize
 from ....module_utils._services.spec.local_data import Storage, is_local_volume
 from ..._compose.plan import planned_networks
@@ -53,13 +54,17 @@ def volume_nodes(run: Run, entries: Sequence[Json]) -> Json:
     mounted = {mount.get("source") for entry in entries for mount in entry.get("mounts") or ()}
     # site creates these on each node, so they do not show where the data is
     mounted -= {entry.get("name") for entry in run.own.volumes_list}
-    if not mounted or not all(host in run.reports for host in run.site.groups.hosts):
+    silent = [host for host in run.site.groups.hosts if host not in run.reports and run.info_of(host).get("msg")]
+    if not mounted or not all(host in run.reports or host in silent for host in run.site.groups.hosts):
         return {}
     nodes: dict[str, list[str]] = {}
+    if silent and run.live_manager:
+        read = {report["membership"]["node_id"] for report in run.reports.values()}
+        nodes[UNREAD] = [node["id"] for node in run.info_of(run.live_manager)["nodes"] if node["id"] not in read]
     for report in run.reports.values():
         for volume in sorted(mounted.intersection(report.get("_volumes", ()))):
             nodes.setdefault(volume, []).append(report["membership"]["node_id"])
-    return {"_volume_nodes": nodes} if nodes and len(run.reports) > 1 else {}
+    return {"_volume_nodes": nodes} if nodes and len(run.site.groups.hosts) > 1 else {}
 
 
 def shared_volumes(run: Run) -> Json:

@@ -20,6 +20,7 @@ from ..firewall_role.limit_verdict import failed_node_problems
 from ..networks_role.access import service_problems
 from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import missing_networks
+from ..stacks_role.renamed import renamed_services
 from ..stacks_role.shared_run import SHARED, current_shares
 from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
 from .contradictions import entries_against_stacks
@@ -31,7 +32,7 @@ LATER = {"services": "await_services", "stacks": "await_stacks"}
 
 def _problems(run: Run) -> list[str]:
     of_networks = [*service_problems(run), *address_problems(run), *missing_networks(run, run.own.services_list)]
-    return [*of_networks, *entries_against_stacks(run), *failed_node_problems(run)]
+    return [*of_networks, *entries_against_stacks(run), *failed_node_problems(run), *renamed_services(run, run.own.services_list)]
 
 
 def _after_deploy(run: Run, result: Json) -> Json:

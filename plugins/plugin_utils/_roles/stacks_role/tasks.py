@@ -16,6 +16,7 @@ from ..networks_role.requested import encryption_problems, missing_networks, sta
 from ..services_role.contradictions import stacks_against_entries
 from ..services_role.tasks import without_waits
 from ..volume_backups_role.tasks import with_restored_pins
+from .renamed import renamed_services, renamed_stacks
 
 
 def _problems(run: Run) -> list[str]:
@@ -23,6 +24,7 @@ def _problems(run: Run) -> list[str]:
     # the plan of the services also covers those of stacks
     if not (run.planning and run.selects("services")):
         problems += address_problems(run)
+    problems += [*renamed_stacks(run), *renamed_services(run, run.own.stack_services)]
     return [*problems, *stacks_against_entries(run), *failed_node_problems(run)]
 
 

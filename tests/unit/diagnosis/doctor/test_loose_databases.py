@@ -52,6 +52,13 @@ def test_doctor_names_both_paths() -> None:
     assert diagnose(hosts) == ()
 
 
+def test_doctor_names_replicas_under_the_default_pin() -> None:
+    hosts = recorded()
+    service(hosts, "web")["pinned_for_data"] = True
+    (found,) = diagnose(hosts)
+    assert (found.id, found.subject) == ("F151", "service web")
+
+
 @pytest.mark.parametrize(
     ("impact", "options", "kinds"),
     [

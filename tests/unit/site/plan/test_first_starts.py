@@ -5,9 +5,11 @@
 """What only the plans of all hosts together show about the first start of a service."""
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.homes import UNREAD
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import container_databases
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_stacks
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import volume_nodes
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_services, renamed_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.folders import empty_folders
 from fakes.site import report, run_of
 
@@ -42,22 +44,68 @@ def test_a_new_service_is_not_pinned_beside_the_files_of_its_folder(has_files, e
     assert ["only w1 can give it the files in /srv/wiki" in text for text in empty_folders(run, plans)] == [True] * is_refused
 
 
+def with_state(name, sources, **more):
+    """The hosts, whose manager reports one service with local data."""
+    found = hosts()
+    service = {"name": name, "stack": "", "team": "", "of_inventory": True, "sources": sources, "runs": True, **more}
+    found["m1"]["live_manager_info"]["_with_state"] = [service]
+    return found
+
+
 @pytest.mark.parametrize(
-    ("old", "entry", "is_refused"),
+    ("old", "entry", "selection", "is_refused"),
     [
-        ({}, {}, True),
-        ({"name": "wiki_cache"}, {}, False),
-        ({"team": "docs"}, {}, False),
-        ({}, {"service_labels": {"db": {"meshwork.swarm.abandon": "wiki"}}}, False),
+        ({}, {}, {}, True),
+        ({}, {}, {"stack": ["docs"]}, True),
+        ({"of_inventory": False}, {}, {}, True),
+        ({"of_inventory": False}, {}, {"stack": ["docs"]}, False),
+        ({"name": "wiki_cache"}, {}, {}, False),
+        ({"team": "docs"}, {}, {}, False),
+        ({}, {"service_labels": {"db": {"meshwork.swarm.abandon": "wiki"}}}, {}, False),
     ],
 )
-def test_a_stack_does_not_start_empty_under_a_new_name(tmp_path, old, entry, is_refused):
+def test_a_stack_does_not_start_empty_under_a_new_name(tmp_path, old, entry, selection, is_refused):
     file = tmp_path / "wiki.yml"
     file.write_text("services: {db: {image: 'wiki:1', volumes: ['db:/data']}}\nvolumes: {db: {}}\n")
-    unlisted = [{"kind": "service", "name": "wiki_db", "stack": "wiki", "team": "", **old}]
-    run = run_of(hosts(site_host_plan={"_unlisted": unlisted}), common={"swarm_stacks": [{"name": "docs", "files": [str(file)], **entry}]})
-    problems = renamed_stacks(run, {"m1": {"stack_services": creating("docs_db")}})
-    assert ["stack wiki has the same services and no entry" in text for text in problems] == [True] * is_refused
+    swarm = with_state(**{"name": "wiki_db", "sources": ["wiki_db"], "stack": "wiki", **old})
+    run = run_of(swarm, common={"swarm_stacks": [{"name": "docs", "files": [str(file)], **entry}]}, selection=selection)
+    assert ["stack wiki has the same services and no entry" in text for text in renamed_stacks(run)] == [True] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("old", "entry", "others", "is_refused"),
+    [
+        ({}, {}, [], True),
+        ({"stack": "shop"}, {}, [], True),
+        ({"runs": False}, {}, [], False),
+        ({"of_inventory": False}, {}, [], False),
+        ({}, {}, [{"name": "wiki", "state": "absent"}], False),
+        ({}, {}, [{"name": "wiki", "replicas": 1}], False),
+        ({}, {"mounts": ["wiki:/data:ro"]}, [], False),
+        ({}, {"labels": {"meshwork.swarm.concurrent": "wiki"}}, [], False),
+    ],
+)
+def test_a_new_name_gives_a_volume_no_second_writer(old, entry, others, is_refused):
+    docs = {"name": "docs", "image": "wiki:2", "mounts": ["wiki:/data"], **entry}
+    run = run_of(with_state("wiki", ["wiki"], **old), common={"swarm_services": [docs, *others]})
+    problems = renamed_services(run, run.own.services_list)
+    assert ["service docs" in text and "volume wiki" in text and "`state: absent`" in text for text in problems] == [True] * is_refused
+
+
+def test_a_new_name_does_not_change_the_volume_of_a_template():
+    source = "{{.Service.Name}}-data"
+    services = [{"name": "pg", "image": "postgres:17", "mounts": [{"source": source, "target": "/var/lib/postgresql/data"}]}]
+    (problem,) = renamed_services(run_of(with_state("db", [source])), services)
+    assert "service pg" in problem and "write db in place of the template" in problem
+
+
+@pytest.mark.parametrize(("worker", "expected"), [({"msg": "No route to host"}, {"_volume_nodes": {UNREAD: ["n2"]}}), ({}, {})])
+def test_the_manager_learns_which_nodes_did_not_answer(worker, expected):
+    swarm = hosts()
+    swarm["w1"]["live_manager_info"] = worker
+    run = run_of(swarm)
+    run.info_of("m1")["nodes"] = [{"id": "n1"}, {"id": "n2"}]
+    assert volume_nodes(run, [{"name": "db", "mounts": [{"source": "db"}]}]) == expected
 
 
 @pytest.mark.parametrize(
