@@ -10,7 +10,7 @@
   become: true
   vars_prompt:
     - name: reset_confirmation
-      prompt: "This removes the swarm with all services, networks, secrets and configs. To continue, type: remove the swarm"
+      prompt: "This removes the swarm with all services, networks, secrets and configs, and the timers of backups and jobs. To continue, type: remove the swarm"
       private: false
   tasks:
     - name: Gather facts

@@ -15,6 +15,10 @@ description:
 author:
   - The meshwork.swarm contributors (@meshwork)
 options:
+  is_preview:
+    description: Whether the user runs Ansible with C(--check). A backup that has failed is then only a warning.
+    type: bool
+    default: false
   backups:
     description: The backups of volumes and folders. A systemd timer runs restic on the node that has the data.
     type: list

@@ -46,6 +46,56 @@ def test_restic_alone_restores_a_busy_sqlite_database_intact() -> None:
     assert play_scenario(TREE, busy_database) == (["rows", "wiki.db"], "ok")
 
 
+def mend_a_backup_and_remove_the_swarm(stage: Stage) -> dict[str, Any]:
+    repository = {"repository": "/mnt/backups", "local_repository": True, "password": "hunter22"}
+    backup = {
+        "name": "wiki",
+        "service": "wiki",
+        "command": ["cat", "/data/missing"],
+        "restore_command": ["tee", "/data/rows"],
+        **repository,
+    }
+    wiki = {**WIKI, "placement": {"constraints": ["node.hostname == node1"]}}
+    job = {"name": "report", "image": "wiki:1", "mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "03:00"}}
+    broken = {**POOL, "swarm_services": [wiki, job], "swarm_backups": [backup]}
+    mended = {**broken, "swarm_backups": [{**backup, "command": ["cat", "/data/rows"]}]}
+
+    def left() -> list[str]:
+        patterns = ("node*/etc/meshwork-swarm/*/*.json", "node*/etc/systemd/system/meshwork-*.timer")
+        paths = [path.relative_to(stage.swarm.folder) for pattern in patterns for path in stage.swarm.folder.glob(pattern)]
+        return sorted({path.parts[0] for path in paths})
+
+    with stage.hosts(kind=Workload):
+        stage.prepare("site", broken, *QUICK)
+        assert stage.play("backup_volume", broken, "-e", "backup_volume_backup=wiki").returncode
+        runs = {"check": stage.play("site", broken, *QUICK, "--check"), "fix": stage.play("site", mended, *QUICK)}
+        hosts = [left()]
+        runs["remove_node"] = stage.play("remove_node", mended, "-e", "removal_node=node2")
+        hosts.append(left())
+        runs["reset"] = stage.play("reset", mended, "-e", "{reset_confirmation: remove the swarm}")
+        hosts.append(left())
+        return {"hosts": hosts, **{name: (ended.returncode, " ".join(ended.output.split())) for name, ended in runs.items()}}
+
+
+@cache
+def after_a_failed_backup() -> Any:
+    return play_scenario(TREE, mend_a_backup_and_remove_the_swarm)
+
+
+@pytest.mark.parametrize("run", ["check", "fix"])
+def test_a_pipeline_passes_after_a_failed_backup(run: str) -> None:
+    returncode, output = after_a_failed_backup()[run]
+    assert returncode == 0 and "backup wiki: its last run has failed" in output, output
+
+
+def test_a_host_that_leaves_loses_its_backups_and_jobs() -> None:
+    seen = after_a_failed_backup()
+    (removal_code, removal), (reset_code, reset) = seen["remove_node"], seen["reset"]
+    assert removal_code == 0 and "node2: remove the timers and the credentials of the backups wiki" in removal, removal
+    assert reset_code == 0 and "node1: remove the timers of the jobs report" in reset, reset
+    assert seen["hosts"] == [["node1", "node2"], ["node1"], []]
+
+
 def vault_passwords(stage: Stage) -> dict[str, Any]:
     with stage.hosts(kind=Workload):
         for name, password in {"right": "correct horse", "typo": "correct hrose", "dev": "known to all"}.items():

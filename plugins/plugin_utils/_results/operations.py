@@ -213,6 +213,7 @@ class Removal(Registered, total=False):
     servers: list[str]
     drain: list[Json]
     leaving: list[str]
+    cleared: list[str]  # the hosts that lose their backups and jobs: those that leave, or have left
     remove: list[Json]
     successors: list[str]
     _kept_addresses: list[str]
@@ -221,6 +222,15 @@ class Removal(Registered, total=False):
 
 
 REMOVAL_PLAN = Result("removal_plan", Removal)
+
+
+class FoundFiles(Registered, total=False):
+    """The result of ansible.builtin.find."""
+
+    files: list[Json]
+
+
+REMOVAL_SETTINGS = Result("__removal_settings", FoundFiles)
 
 
 class Rotation(Registered, total=False):

@@ -8,6 +8,8 @@
   vars:
     __backup_job: "{{ awx_job_id | default(tower_job_id) | default('') }}"
     __backup_job_folder: "{{ lookup('ansible.builtin.env', 'AWX_PRIVATE_DATA_DIR') }}"
+    # ansible-runner sets this in the containers that it starts, and later removes
+    __backup_in_container: "{{ lookup('ansible.builtin.env', 'LAUNCHED_BY_RUNNER') }}"
   run_once: true
 
 - name: Find a live manager

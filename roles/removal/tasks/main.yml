@@ -53,6 +53,11 @@
   vars:
     __maintenance_plan: "{{ removal_plan }}"
 
+- name: Show the backups and jobs of its host
+  ansible.builtin.import_tasks: plan_timers.yml
+  vars:
+    __removal_hosts: "{{ removal_plan.cleared }}"
+
 - name: Record the baseline of the ports and checks
   ansible.builtin.include_role:
     name: meshwork.swarm.checks
@@ -85,6 +90,9 @@
       run_once: true
       delegate_to: "{{ removal_plan.manager }}"
       when: removal_plan.drain | length > 0
+
+    - name: Remove the backups and jobs of its host
+      ansible.builtin.import_tasks: remove_timers.yml
 
     - name: Make the host leave the swarm
       meshwork.swarm.membership:

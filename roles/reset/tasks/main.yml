@@ -15,6 +15,18 @@
     # a node outside of the run would lose its swarm
     live_manager_needs: [swarm, nodes]
 
+- name: Show the backups and jobs of the hosts
+  ansible.builtin.include_role:
+    name: meshwork.swarm.removal
+    tasks_from: plan_timers
+  vars:
+    __removal_hosts: "{{ ansible_play_hosts }}"
+
+- name: Remove the backups and jobs
+  ansible.builtin.include_role:
+    name: meshwork.swarm.removal
+    tasks_from: remove_timers
+
 - name: Remove the floating addresses
   meshwork.swarm._floating:
     addresses: []

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import lost_with_the_job
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.backup_role.tasks import is_on_a_mount, lost_with_the_job
 
 Play = Callable[..., tuple[list[str], str]]
 # runs the last argument on this machine, as the host would
@@ -106,6 +106,14 @@ def test_the_default_folder_is_refused_under_awx(
     done, output = play([{"ansible.builtin.include_role": {"name": "meshwork.swarm.backup"}}], **variables)
     assert done == []
     assert "/swarm-backups at the end of the job, and the archive with it. Set backup_folder" in " ".join(output.split())
+
+
+def test_a_folder_that_ends_with_the_container_of_ansible_navigator_is_refused(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("LAUNCHED_BY_RUNNER", "1")
+    done, output = play([{"ansible.builtin.include_role": {"name": "meshwork.swarm.backup"}}], backup_folder="/no-mount/archives")
+    text = " ".join(output.split())
+    assert done == [] and "/no-mount/archives exists only in the container" in text and "Set backup_folder" in text
+    assert is_on_a_mount("/proc/not/yet/there")
 
 
 @pytest.mark.parametrize(

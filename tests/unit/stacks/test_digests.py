@@ -197,9 +197,7 @@ def build_on_the_manager(shop: Shop, monkeypatch: pytest.MonkeyPatch, *builds: s
 
 
 @pytest.mark.parametrize("entry", [{}, {"check_image": False}], ids=["default", "check_image"])
-def test_only_a_deploy_brings_a_new_build_of_the_manager(
-    shop: Shop, monkeypatch: pytest.MonkeyPatch, entry: Json
-) -> None:
+def test_only_a_deploy_brings_a_new_build_of_the_manager(shop: Shop, monkeypatch: pytest.MonkeyPatch, entry: Json) -> None:
     shop.entry = entry
     database = {**LOCAL, "volumes": ["data:/var/lib/mysql"]}
     define(shop, web={**LOCAL, **AFTER_MIGRATION}, migrate={**JOB, **LOCAL}, db=database)

@@ -89,7 +89,8 @@ def make_backup(backup: Backup, manual: bool) -> str:
         raise Failed(f"{' and '.join(sources) or 'the output of the command'} is empty, so no snapshot was made")
     swarm = swarm_id(backup.programs)
     tags = _tags(backup, lineage, swarm, sources, manual)
-    snapshot = _save(backup, tasks, paths, tags)
+    snapshot, findings = _save(backup, tasks, paths, tags)
+    warnings += findings
     with backup.recording() as status:
         status.last_success = time.time()
         status.snapshot = snapshot
@@ -238,16 +239,16 @@ def pattern_of(path: str) -> str:
     return re.sub(r"([\\*?\[])", r"\\\1", path)
 
 
-def _save(backup: Backup, tasks: Sequence[Container], paths: Sequence[str], tags: Sequence[str]) -> str:
-    """Make the snapshot, and return its ID. Raises Failed."""
+def _save(backup: Backup, tasks: Sequence[Container], paths: Sequence[str], tags: Sequence[str]) -> tuple[str, list[str]]:
+    """Make the snapshot, and return its ID and the warnings about its databases. Raises Failed."""
     excluded = [f"--exclude={pattern_of(path)}/{files.WORK_FOLDER}" for path in paths]
     words = ["--quiet", "--json", "--tag", ",".join(tags), *excluded, "--", *paths]
     if backup.settings.pause:
-        return _saved_snapshot(backup, backup.programs.patiently(lambda: _save_paused(backup, tasks, words)))
+        return _saved_snapshot(backup, backup.programs.patiently(lambda: _save_paused(backup, tasks, words))), []
     changing = paths if backup.settings.sources else []
     with copied_databases(backup.programs, changing, f"{backup.folder}/{COPIES}") as copies:
         ended = with_substitutes(copies.made, lambda: _save_without(backup, copies.merged, words))
-        return _saved_snapshot(backup, ended, copies.flaw())
+        return _saved_snapshot(backup, ended, copies.flaw()), copies.warnings
 
 
 def _save_without(backup: Backup, left_out: Sequence[str], words: Sequence[str]) -> Ended:

@@ -42,6 +42,8 @@ PENDING, SHARED, FIRST_READER = (1, 0x40000000), (510, 0x40000002), (1, 123)
 """The length and the start of SQLite's locks. The last is in the file -shm: a checkpoint needs it to write to the database."""
 LOCK_SECONDS = 10.0
 ATTEMPTS = 3
+RESERVE = 300 * 10**6
+"""The copies share the system disk with the log of Raft, which grows by 64 MB, and with the packs of restic."""
 _MERGE = """
 import errno, os, sqlite3, sys
 os.chroot(sys.argv[1])
@@ -62,14 +64,18 @@ database.text_factory = bytes
 database.execute("PRAGMA schema_version")
 try:
     database.executescript("PRAGMA temp_store = MEMORY; PRAGMA ignore_check_constraints = ON")
-    is_damaged = database.execute("PRAGMA quick_check(1)").fetchall()[0][0].startswith(b"*** in database")
+    finding = database.execute("PRAGMA quick_check(1)").fetchall()[0][0].decode(errors="replace")
+    finding = finding.splitlines()[-1] if finding.startswith("*** in database") else ""
 except sqlite3.DatabaseError as error:
     # the schema can need a newer SQLite, or a function of its program
-    is_damaged = "disk image is malformed" in str(error)
+    finding = str(error) if "disk image is malformed" in str(error) else ""
 database.close()
-sys.exit("it is damaged" if is_damaged else None)
+print(ascii(finding[:200]) if finding else "")
 """
-"""Runs without privileges, and sees only the folder of one copy. The first read applies a journal, and the last close a WAL."""
+"""Runs without privileges, and sees only the folder of one copy. The first read applies a journal, and the last close a WAL.
+
+It prints what SQLite finds wrong with the pages.
+"""
 State = tuple[tuple[int, int, int], ...]
 
 
@@ -82,6 +88,8 @@ class Copies:
     inodes: dict[str, int] = field(default_factory=dict)
     refused: dict[str, tuple[str, State]] = field(default_factory=dict)
     """Why a database has no copy, and its state before restic reads the original. That is as good if it stays the same."""
+    warnings: list[str] = field(default_factory=list)
+    """What SQLite has found in the copies. Such a copy is still no worse than its original."""
 
     def flaw(self) -> str:
         """Say, after restic has ended, which database can be damaged in the snapshot. "" if none."""
@@ -108,11 +116,13 @@ def copied_databases(programs: Programs, roots: Sequence[str], folder: str) -> I
                 if database is None or os.pread(database, len(HEADER), 0) != HEADER:
                     continue
                 try:
-                    copies.made[path] = _copy(programs, path, database, f"{folder}/{number}")
+                    copies.made[path], finding = _copy(programs, path, database, f"{folder}/{number}")
                 except (Failed, OSError) as error:
                     remove_copies(f"{folder}/{number}")
                     copies.refused[path] = (str(error), _state(path))
                     continue
+                if finding:
+                    copies.warnings.append(f"SQLite reports {finding} for the database {path!r}, which the snapshot has as it is")
                 copies.inodes[path] = os.fstat(database).st_ino
                 copies.merged += [path + suffix for suffix in BESIDE if not _is_foreign(path, suffix)]
         yield copies
@@ -156,14 +166,14 @@ def _state(path: str, suffixes: Sequence[str] = ("", *LOGS)) -> State:
     return tuple(found)
 
 
-def _copy(programs: Programs, path: str, database: int, folder: str) -> str:
-    """Make one file of a database and its logs, and return its path. Raises Failed."""
+def _copy(programs: Programs, path: str, database: int, folder: str) -> tuple[str, str]:
+    """Make one file of a database and its logs. Return its path, and what SQLite finds wrong with it. Raises Failed."""
     copy = f"{folder}/db"
     os.makedirs(os.path.dirname(folder), 0o700, exist_ok=True)
     os.mkdir(folder, 0o700)
     # the pages of a log are written twice
     size = sum(size for _inode, size, _time in (*_state(path), *_state(path, LOGS)))
-    files.check_space([(folder, size)])
+    files.check_space([(folder, size + RESERVE)])
     if not any(_copy_one_moment(path, database, copy) for _attempt in range(ATTEMPTS)):
         raise Failed("its program writes to it without the locks of SQLite")
     ended = programs.call([sys.executable, "-I", "-S", "-c", _MERGE, folder])
@@ -173,7 +183,7 @@ def _copy(programs: Programs, path: str, database: int, folder: str) -> str:
         if merged is None or _state(copy, ["-wal"]):
             raise Failed("the SQLite of this host cannot apply its WAL")
         copy_metadata(database, merged)
-    return copy
+    return copy, ended.output.strip()
 
 
 def _copy_one_moment(path: str, database: int, copy: str) -> bool:

@@ -78,7 +78,8 @@ class BackupsWork(Reconciliation[Timers]):
         complete = set()
         bad_schedules = {}
         if self._health is None:
-            self._health = judge_health([backup for backup in self.requested if backup.is_present], installed)
+            present = [backup for backup in self.requested if backup.is_present]
+            self._health = judge_health(present, installed, self._module.params["is_preview"])
         for backup in self.requested:
             if not backup.is_present:
                 continue
@@ -177,26 +178,38 @@ def _lacks_epel() -> bool:
     return not any(b"epel" in path.read_bytes().lower() for path in Path("/etc/yum.repos.d").glob("*.repo"))
 
 
-def judge_health(backups: Sequence[RequestedBackup], installed: Mapping[str, Settings]) -> tuple[list[Problem], list[str]]:
-    """Return the faults of the backups whose data is on this host, and the warnings of their last runs."""
+def judge_health(
+    backups: Sequence[RequestedBackup], installed: Mapping[str, Settings], is_preview: bool = False
+) -> tuple[list[Problem], list[str]]:
+    """Return the faults of the backups whose data is on this host, and the warnings of their last runs.
+
+    A pipeline applies a commit only after its preview has passed. So an old failure is only a warning there.
+    """
     found = read_health([backup.settings for backup in backups])
     faults = []
     warnings = []
     for backup in backups:
         where = f"backup {backup.name}"
         health = found[backup.name]
-        if health.obstacle:
-            faults.append(Problem(where, health.obstacle, "then run again"))
-        # only a snapshot shows that new settings have mended it
-        if health.last_error:
-            fix = f"Correct the cause, and make a snapshot with the playbook backup_volume and `-e backup_volume_backup={backup.name}`"
-            faults.append(Problem(where, f"its last run has failed: {health.last_error.rstrip('.')}", fix))
-        # the new settings can be the fix for what the last run has recorded
-        if installed.get(backup.name) != backup.settings:
+        failures = [Problem(where, health.obstacle, "then run again")] if health.obstacle else []
+        is_installed = installed.get(backup.name) == backup.settings
+        snapshot = f"make a snapshot with the playbook backup_volume and `-e backup_volume_backup={backup.name}`"
+        # new settings can be the fix for what the last run has recorded
+        if health.last_error and (not is_installed or _has_changed_since(backup.name, health.last_attempt)):
+            warnings.append(f"{where}: its last run has failed, and its entry has changed since. To test the new one, {snapshot}.")
+        elif health.last_error:
+            reason = f"its last run has failed: {health.last_error.rstrip('.')}"
+            failures.append(Problem(where, reason, f"Correct the cause, and {snapshot}"))
+        if not is_installed:
+            faults += failures
             continue
         if health.repository_error:
             reason = f"the node with its data cannot read the repository: {health.repository_error}"
-            faults.append(Problem(where, reason, "check the repository, and the credentials of the entry"))
+            failures.append(Problem(where, reason, "check the repository, and the credentials of the entry"))
+        if is_preview:
+            warnings += map(str, failures)
+        else:
+            faults += failures
         if health.warning:
             warnings.append(f"{where}: {health.warning}.")
         if health.second_writer:
@@ -206,6 +219,10 @@ def judge_health(backups: Sequence[RequestedBackup], installed: Mapping[str, Set
             fix = "Run restore_volume to bring it back. To keep the new data, set `restore_on_create: false`"
             faults.append(Problem(where, reason, fix))
     return faults, warnings
+
+
+def _has_changed_since(name: str, moment: float) -> bool:
+    return Path(state.SETTINGS, f"{name}.json").stat().st_mtime > moment
 
 
 def repository_warnings(settings: Settings, snapshots: Sequence[Snapshot]) -> Iterator[str]:
@@ -272,4 +289,4 @@ def begin_status(settings: Settings) -> list[Snapshot]:
 
 def options() -> Json:
     """Return the argument spec of the module."""
-    return {"backups": BACKUPS}
+    return {"backups": BACKUPS, "is_preview": {"type": "bool", "default": False}}

@@ -37,6 +37,7 @@ class Health:
     """Why its next run will fail."""
     last_error: str = ""
     """Why its last run has failed."""
+    last_attempt: float = 0
     unrestored: str = ""
     second_writer: str = ""
     repository_error: str = ""
@@ -70,7 +71,7 @@ def _examine(backup: Backup, result: Health, turns: threading.Semaphore) -> None
     status = backup.status()
     tasks = backup.tasks()
     if status.error and (tasks or not backup.settings.service) and _has_data_to_save(backup, status):
-        result.last_error = status.error
+        result.last_error, result.last_attempt = status.error, status.last_attempt
     has_data = bool(tasks) if backup.settings.service else bool(status.last_success)
     if not has_data:
         return

@@ -43,9 +43,13 @@ def check_backup_folder(run: Run) -> Json:
     """Return a problem if the archive would not outlast the run."""
     folder = run.variable("backup_folder")
     current = run.variable("__backup_current")
-    if not lost_with_the_job(folder, current, run.variable("__backup_job"), run.variable("__backup_job_folder")):
+    path = controller_path(folder, current)
+    if lost_with_the_job(folder, current, run.variable("__backup_job"), run.variable("__backup_job_folder")):
+        problem = f"backup_folder: AWX deletes {path} at the end of the job, and the archive with it."
+    elif run.variable("__backup_in_container") and not is_on_a_mount(path):
+        problem = f"backup_folder: {path} exists only in the container of this run, which ends with the archive in it."
+    else:
         return {}
-    problem = f"backup_folder: AWX deletes {controller_path(folder, current)} at the end of the job, and the archive with it."
     fix = "Set backup_folder to the absolute path of a directory that is mounted into the execution environment."
     return {"problems": [f"{problem} {fix} Nothing was changed."]}
 
@@ -98,6 +102,12 @@ def name_archive(run: Run) -> Json:
     manifest = run.result(BACKUP_RESULT)["manifest"]
     name = _file_name(f"{manifest['cluster_id']}-{manifest['created']}")
     return {"path": f"{folder}/{name}.tar.gz", "encrypt": _encrypts(run)}
+
+
+def is_on_a_mount(folder: str) -> bool:
+    """Return whether a directory, which need not exist yet, is outside of the root file system."""
+    path = Path(folder).resolve()
+    return any(parent.is_mount() for parent in (path, *path.parents) if parent != parent.parent)
 
 
 def lost_with_the_job(folder: str, current: str, awx_job: object, awx_folder: str) -> bool:

@@ -84,6 +84,7 @@ def plan_removal(run: Run) -> Removal:
         "servers": servers or [members[name]["hostname"]],
         "drain": drain,
         "leaving": leaving,
+        "cleared": [name] if has_left else leaving,
         "remove": remove,
         "successors": successors,
         "_kept_addresses": kept,

@@ -27,7 +27,9 @@ def install_backup_timers(run: Run) -> Json | None:
     backups = run.own.volume_backups_list
     if len(run.site.groups.hosts) < 2:
         backups = [{**entry, "local_repository": True} for entry in backups]
-    return {"backups": backups} if backups else None
+    # `run.check_mode` is also true for the plan of a real run
+    preview = {"is_preview": True} if run.own.raw.get("ansible_check_mode") else {}
+    return {"backups": backups, **preview} if backups else None
 
 
 def registries(run: Run) -> Json:

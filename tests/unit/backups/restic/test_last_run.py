@@ -29,10 +29,22 @@ def test_a_failed_run_is_a_fault_until_a_snapshot_is_made(node):
     assert apply_timer.main("make", "db")
     (fault,) = faults(node)
     assert "backup db: its last run has failed" in fault and "-e backup_volume_backup=db" in fault
-    assert faults(node, is_installed=False) == [fault]
     (node.data / "rows").write_text("3 rows")
     assert apply_timer.main("make", "db") is None
     assert faults(node) == []
+
+
+def test_a_failed_run_blocks_neither_a_preview_nor_the_run_that_changes_the_entry(node):
+    node.install(folders=[], command=["cat", "rows"], restore_command=["tee", "rows"])
+    assert apply_timer.main("make", "db")
+    settings = node.backup.settings
+    found, (warning,) = apply.judge_health([apply.RequestedBackup(settings, True, "")], {"db": settings}, is_preview=True)
+    assert found == [] and "backup db: its last run has failed" in warning
+    assert faults(node, is_installed=False) == []
+    node.install(folders=[], command=["cat", "other"], restore_command=["tee", "other"])
+    assert faults(node) == []
+    assert apply_timer.main("make", "db")
+    assert len(faults(node)) == 1
 
 
 def test_a_new_backup_of_an_empty_folder_is_no_fault(node):

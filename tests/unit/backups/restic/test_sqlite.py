@@ -135,24 +135,41 @@ def test_a_busy_database_that_stays_locked_fails_the_backup_and_displaces_nothin
 
 
 @pytest.mark.parametrize("is_busy", [False, True])
-@pytest.mark.parametrize(("obstacle", "reason"), [("damage", "it is damaged"), ("full disk", "are free")])
-def test_a_database_without_a_copy_fails_the_backup_only_if_it_changes(node, monkeypatch, obstacle, reason, is_busy):
+def test_a_database_without_room_for_a_copy_fails_the_backup_only_if_it_changes(node, monkeypatch, is_busy):
     path = node.data / "db"
     leave(path, FILL)
-    if obstacle == "damage":
-        path.write_bytes(path.read_bytes()[:20480] + b"\xff" * 4096 + path.read_bytes()[24576:])
     content = path.read_bytes()
     with monkeypatch.context() as patch:
-        if obstacle == "full disk":
-            patch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(total=0, free=1000))
+        # the copy would fit, but leave too little for Raft and restic
+        patch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(total=700 * 10**6, free=100 * 10**6))
         during_restic(patch, lambda: is_busy and os.utime(path, (1, 1)))
         error = node.make()
     if is_busy:
-        assert reason in error
+        assert "are free" in error
     else:
         assert error is None
         node.restore()
         assert path.read_bytes() == content
+
+
+@pytest.mark.parametrize("flaw", ["unused pages", "damage"])
+def test_a_busy_database_with_a_flaw_is_saved_with_the_finding_of_sqlite(node, monkeypatch, flaw):
+    path = node.data / "db"
+    leave(path, FILL)
+    content = path.read_bytes()
+    if flaw == "damage":
+        content = content[:20480] + b"\xff" * 4096 + content[24576:]
+    else:
+        # the header has the number of pages
+        content = content[:28] + (len(content) // 4096 + 1).to_bytes(4) + content[32:] + bytes(4096)
+    path.write_bytes(content)
+    with monkeypatch.context() as patch:
+        during_restic(patch, lambda: os.utime(path, (1, 1)))
+        assert node.make() is None
+    warning = node.backup.status().warning
+    assert "SQLite reports" in warning and str(path) in warning and ("never used" in warning) == (flaw == "unused pages")
+    node.restore()
+    assert path.read_bytes() == content
 
 
 def test_a_schema_that_only_its_program_understands_is_no_damage(node):
