@@ -43,7 +43,8 @@ def test_status_shows_the_image_and_the_certificate(week):
     assert failed == []
     assert re.search(r"app_web +1/1 .* meshwork/notes:1", screen)
     assert "days left" in screen
-    assert "Nothing here needs attention" in screen
+    # the backup has not run yet
+    assert re.search(r"db +never", screen) and "1 of these lines need attention" in screen
 
 
 def test_the_log_follows_and_a_shell_and_psql_open(week):

@@ -45,6 +45,12 @@ def test_each_object_has_one_line_and_a_failure_is_red(status):
     assert any(line.startswith("app_migrate complete ") for line in lines)
 
 
+@pytest.mark.parametrize(("restore_only", "line", "color"), [(False, "db never never", "red"), (True, "db restore_only never", "")])
+def test_a_backup_that_has_never_run_needs_attention(status, restore_only, line, color):
+    backup = {"name": "db", "service": "app_db", "has_data": True, "restore_only": restore_only}
+    assert screen(replace(status, hosts={"m1": {**status.hosts["m1"], "backups": [backup]}}))[line] == color
+
+
 def test_a_job_with_a_schedule_shows_its_last_result(run_module, tmp_path):
     app = App(run_module, tmp_path)
     app.services["cleanup"] = {"image": "app:1", "deploy": {"mode": "replicated-job", "labels": {SCHEDULE_LABEL: "03:00"}}}
