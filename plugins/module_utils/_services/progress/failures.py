@@ -188,8 +188,15 @@ def _slow_start(timeout: str, rolled_back: bool) -> str:
     return f"if it only starts slowly, wait, and run again without a change. A change restarts it. For a longer wait, raise {timeout}"
 
 
+def _steps_without_logs(found: Progress) -> list[str]:
+    """Return the advice for a service whose program has not run."""
+    if found.refused and "sysctl" in found.failure:
+        return ["if this is a sysctl of the host, move it to `host_sysctls`"]
+    return [f"docker service ps --no-trunc {found.name}"]
+
+
 def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs: bool) -> list[str]:
-    steps = [f"docker service ps --no-trunc {found.name}"]
+    steps = _steps_without_logs(found)
     logs = f"docker service logs --tail 20 {found.name}" + ("" if shows_logs else "   (or run again with -e swarm_task_logs=true)")
     if found.without_nodes:
         return ["correct the constraints, or the labels of the nodes. To stop the service on purpose, set swarm_compare=false"]
@@ -201,8 +208,6 @@ def _next_steps(found: Progress, has_health: bool, rolled_back: bool, shows_logs
         steps = ["compare target_port with the port of the program, and run the playbook meshwork.swarm.doctor"]
     elif found.exited:
         steps = [logs]
-    elif found.refused and "sysctl" in found.failure:
-        steps.append("if the sysctl is one of the host, move it to `host_sysctls`")
     elif found.health:
         steps = [logs, _slow_start("the wait timeout", rolled_back)]
     if found.health and not has_health and not rolled_back:
