@@ -319,6 +319,14 @@ def test_a_rollback_stops_the_old_tasks_first_if_a_lost_node_has_taken_its_room(
     assert not swarm.spec["TaskTemplate"]["ContainerSpec"].get("Env")
 
 
+def test_more_replicas_than_nodes_do_not_stop_a_restart_that_changes_the_order(swarm: Swarm) -> None:
+    swarm.create(**ONE_FOR_EACH_NODE)
+    swarm.spec["Mode"]["Replicated"]["Replicas"] = 4
+    result = OPERATIONS["restart"](swarm)
+    assert not result["failed"], result["msg"]
+    assert swarm.spec["UpdateConfig"]["Order"] == "stop-first"
+
+
 def test_rebalance_fails_if_the_new_task_fails_on_the_node_that_should_get_it(swarm: Swarm, monkeypatch: pytest.MonkeyPatch) -> None:
     def reject(engine: SchedulingEngine, move: object, _seconds: float) -> None:
         managed = engine.managed()

@@ -36,8 +36,12 @@ def is_repeat(service: Document, after: Document, nodes: Sequence[Item]) -> bool
 
 def known_tasks(service: Document, after: Document, nodes: Sequence[Item]) -> int | None:
     """Return the most tasks that a service has had with the options of an update. None if it does more than restart or scale."""
-    loses_pin = is_pinned(service["Spec"]) and not is_pinned(after)
-    if loses_pin or _options(service["Spec"]) != _options(after):
+    before = service["Spec"]
+    # a restart without room for start-first takes the other order
+    if dig(before, ("UpdateConfig", "Order")) == "start-first" and dig(after, ("UpdateConfig", "Order")) == "stop-first":
+        before = {**before, "UpdateConfig": {**before["UpdateConfig"], "Order": "stop-first"}}
+    loses_pin = is_pinned(before) and not is_pinned(after)
+    if loses_pin or _options(before) != _options(after):
         return None
     return max(requested_tasks(service["Spec"], nodes), earlier_replicas(service))
 
