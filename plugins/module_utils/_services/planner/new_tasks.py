@@ -97,8 +97,8 @@ def find_no_room(request: NewTasks, facts: Facts) -> NoRoom | None:
     new = Workload({"ID": old.id, "Spec": request.spec}, ())
     nodes = [node for node in facts.nodes if node.id not in request.without]
     suitable = new.suitable(nodes)
-    # a constraint that no node meets has a rule of its own
-    if not suitable:
+    # a placement that no node meets, or only drained ones, has a rule of its own
+    if all(node.values["availability"] == "drain" for node in nodes if node.id in suitable):
         return None
     lack = _lack(old, new, facts, request.without, new.start_first)
     if lack is None:
@@ -106,7 +106,7 @@ def find_no_room(request: NewTasks, facts: Facts) -> NoRoom | None:
     closed = list_names([node_name(node) for node in nodes if node.id in suitable and not takes_tasks(node)])
     others = [f"make {closed} active"] if closed else []
     if not lack:
-        return NoRoom(request.where, "each node for its new tasks is paused, drained or down", f"first {others[0]}", service=new.name)
+        return NoRoom(request.where, "each node for its new tasks is paused or down", f"first {others[0]}", service=new.name)
     others.append("make room on a node")
     lacking = f"{list_names([node_name(node) for node in nodes])} does not have" if request.without else "no node has"
     if new.start_first and _lack(old, new, facts, request.without, starts_first=False) is None:
