@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from .commits import DATABASE_FOLDER, REPOSITORIES, STACK, Commit, Entry
+from .seen import SHELL_VARIABLE
 from .steps import Step
 
 NAMES = "|".join(REPOSITORIES)
@@ -41,6 +42,9 @@ class Case:
         step = Step(what, "" if what == "stack" else name, value, accepts=self.attempt.step.accepts)
         is_known = what == self.attempt.step.what or step in self.attempt.before
         return self.attempt if is_known else replace(self.attempt, before=(*self.attempt.before, step))
+
+    def in_shell_of_pipeline(self) -> Attempt:
+        return replace(self.attempt, step=replace(self.attempt.step, exports=True))
 
     def with_label(self, label: str, value: str) -> Attempt:
         labels = self.attempt.commit.entries.get(self.name, Entry("")).labels
@@ -88,6 +92,7 @@ ADVICE = (
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
+    Advice(rf"Set {SHELL_VARIABLE} in the environment", Case.in_shell_of_pipeline),
     Advice(r"Use another volume", lambda case: case.changed(mounts={DATABASE_FOLDER: f"{case.name}-own"})),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),

@@ -11,11 +11,13 @@ from typing import Any
 
 import yaml
 
-from .seen import FLAGS, MANAGER, NODES, WORKERS
+from .seen import FLAGS, MANAGER, NODES, SHARE, SHELL_VARIABLE, WORKERS, crashes, is_deaf, lacks_fix
 
 REGISTRY = "10.97.0.1:5000"
 STACK = "shop"
 NEIGHBOR = "mail"
+PROXY = "proxy"
+"""A service that runs only on the manager."""
 CONTAINER = "tool"
 SERVERS = ("store", "store2", "ledger")
 """These databases have one volume: a container, its next name, and a service."""
@@ -26,6 +28,7 @@ REPOSITORIES = {
     "web": "web",
     "db": "postgres",
     NEIGHBOR: "mail",
+    PROXY: "proxy",
     "shop_app": "shop",
     "shop_worker": "shop",
     "shop_db": "postgres",
@@ -61,6 +64,7 @@ class Entry:
     starts_first: bool = False
     has_secret: bool = False
     needs_ssd: bool = False
+    needs_manager: bool = False
     check: str = ""
     labels: Mapping[str, str] = field(default_factory=dict)
     options: Mapping[str, Any] = field(default_factory=dict)
@@ -77,6 +81,17 @@ class Entry:
     def image(self) -> str:
         return image_of(self.name, self.tag)
 
+    @property
+    def is_on_share(self) -> bool:
+        return set(self.mounts.values()) == {SHARE}
+
+    @property
+    def constraints(self) -> list[str]:
+        return ["node.labels.ssd == yes"] * self.needs_ssd + ["node.role == manager"] * self.needs_manager
+
+    def fails_with(self, build: str) -> bool:
+        return crashes(build) or is_deaf(build) or lacks_fix(build, self.name, [f"LINE_{line}=1" for line in self.lines])
+
 
 def image_of(name: str, tag: str) -> str:
     major = "17." if REPOSITORIES[name] == "postgres" else ""
@@ -85,7 +100,10 @@ def image_of(name: str, tag: str) -> str:
 
 @dataclass(frozen=True)
 class Commit:
-    """With `keeps_tag`, the stack has its tag in a variable of `keep_env`. `patched` is a service of the stack with an entry of its own."""
+    """With `keeps_tag`, the stack has its tag in a variable of `keep_env`. With `reads_shell`, its services get a variable of the shell.
+
+    `patched` is a service of the stack with an entry of its own.
+    """
 
     entries: Mapping[str, Entry]
     keeps_tag: bool = False
@@ -94,6 +112,7 @@ class Commit:
     ssd: frozenset[str] = frozenset(WORKERS[:1])
     patched: str = ""
     stack_options: Mapping[str, Any] = field(default_factory=dict)
+    reads_shell: bool = False
 
     def changed(self, name: str, **values: Any) -> Commit:
         return replace(self, entries={**self.entries, name: replace(self.entries[name], **values)})
@@ -109,6 +128,10 @@ class Commit:
         """Return whether the user has asked for all replicas on one node, and so on the same files."""
         in_stack = name in [f"{STACK}_{service}" for service in self.stack_options.get("pinned", ())]
         return in_stack or (name in self.entries and "pinned" in self.entries[name].options)
+
+    def suitable_nodes(self, entry: Entry) -> set[str]:
+        nodes = {MANAGER} if entry.needs_manager else set(NODES)
+        return nodes & self.ssd if entry.needs_ssd else nodes
 
     def env(self, entry: Entry) -> frozenset[str]:
         """The variables that a service must have. One of them comes from the private file."""
@@ -179,18 +202,19 @@ class Commit:
     def _deploy(self, entry: Entry) -> Json:
         found = {
             "replicas": entry.replicas,
-            "labels": dict(entry.labels),
+            "labels": dict(entry.labels) or None,
             "update_config": {"order": "start-first"} if entry.starts_first else None,
-            "placement": {"constraints": ["node.labels.ssd == yes"]} if entry.needs_ssd else None,
+            "placement": {"constraints": entry.constraints} if entry.constraints else None,
         }
-        return {name: value for name, value in found.items() if value}
+        return {name: value for name, value in found.items() if value is not None}
 
     def _compose(self) -> Json:
         services, volumes = {}, {}
+        of_shell = {SHELL_VARIABLE: f"${{{SHELL_VARIABLE}:-default}}"} if self.reads_shell else {}
         for entry in (entry for entry in self.entries.values() if entry.in_stack):
             services[entry.name.removeprefix(f"{STACK}_")] = {
                 "image": image_of(entry.name, "${TAG}") if self.follows_variable(entry) else entry.image,
-                "environment": self._entry(entry)["env"],
+                "environment": self._entry(entry)["env"] | of_shell,
                 "volumes": [f"{source}:{target}" if source else target for target, source in entry.mounts.items()],
                 "ports": self._entry(entry).get("publish", []),
                 "deploy": self._deploy(entry),
@@ -216,6 +240,7 @@ class Command:
     extra: tuple[str, ...] = ()
     skipped: tuple[str, ...] = ()
     inventory: str = "inventory"
+    environment: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def words(self) -> list[str]:

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field, replace
 from itertools import combinations
 
 from .commits import CONTAINER_NODE, CONTAINERS, PAGE, Commit, Entry, image_of
-from .seen import Ended, Found, Seen, fails
+from .seen import Ended, Found, Seen
 from .steps import DEPLOYS, Step
 
 ABANDON, CONCURRENT = "meshwork.swarm.abandon", "meshwork.swarm.concurrent"
@@ -44,6 +44,7 @@ class Events:
     """What the world has done. `builds` has all builds of each image, the newest one last."""
 
     builds: dict[str, list[str]] = field(default_factory=dict)
+    digests: dict[str, str] = field(default_factory=dict)
     lost: set[str] = field(default_factory=set)
     off: set[str] = field(default_factory=set)
     crashing: set[str] = field(default_factory=set)
@@ -61,6 +62,7 @@ class Past:
     """Its entry in the last run after which it worked."""
     applied: Entry | None = None
     image: str = ""
+    replicas: int = 1
     builds: dict[str, set[str]] = field(default_factory=dict)
     """What has last worked of each image."""
     served: str = ""
@@ -117,6 +119,12 @@ class Run:
         now = {name: found.identities for name, found in self.after.objects.items()}
         return [name for name, found in self.before.objects.items() if found.works and found.identities != now.get(name)]
 
+    @property
+    def lacks_variable(self) -> bool:
+        """Whether a deploy of the stack comes from another shell than the one whose value the services have."""
+        has_value = any(found.has_shell_value for found in self.before.objects.values())
+        return has_value and self.step.what in DEPLOYS and self.has_stack and not self.step.exports
+
     def has_changed(self, name: str) -> bool:
         return name in self.after.objects and (
             name not in self.before.objects or self.before.objects[name].spec != self.after.objects[name].spec
@@ -127,7 +135,9 @@ class Run:
 
 
 def _form(entry: Entry | None) -> Entry | None:
-    """Return an entry without what each release may change."""
+    """Return an entry without what each release may change. Any number of tasks may write to a share."""
+    if entry and entry.is_on_share:
+        entry = replace(entry, replicas=None, starts_first=False)
     return entry and replace(entry, tag="", lines=frozenset(), labels={key: value for key, value in entry.labels.items() if key != ABANDON})
 
 
@@ -136,6 +146,13 @@ def _one_server_for_each_database(seen: Seen) -> None:
     markers = {name: {marker for process in found.processes for marker in process.markers} for name, found in servers.items()}
     for one, other in combinations(markers, 2):
         demand(markers[one].isdisjoint(markers[other]), 1, "two servers run on one database", f"{one} and {other}")
+
+
+def _one_build_for_each_tag(run: Run) -> None:
+    applications = [run.after.objects[entry.name] for entry in run.entries if entry.in_stack and not entry.is_database]
+    for one, other in combinations(applications, 2):
+        if one.image == other.image and one.works and other.works:
+            demand(one.builds == other.builds, 1, "a stack has two builds of one tag", f"{one.builds} and {other.builds}")
 
 
 class Judge:
@@ -176,6 +193,8 @@ class Judge:
     def passed(self, run: Run) -> None:
         for entry in run.entries:
             self._is_as_asked(run, entry, 1)
+        if run.step.what in DEPLOYS:
+            _one_build_for_each_tag(run)
         for name in run.left_services:
             demand(name not in run.after.objects, 1, "a deleted service of the stack stays", name)
         if run.step.what == "site":
@@ -243,7 +262,7 @@ class Judge:
         events, past = self._events, self._past[entry.name]
         is_same = self._is_unchanged(run, entry)
         builds = self._builds(run, entry)
-        if any(map(fails, builds)) or entry.name in events.crashing:
+        if any(map(entry.fails_with, builds)) or entry.name in events.crashing:
             yield is_same and not run.has_worked(entry.name) and (entry.name in events.crashing or run.step.what not in FOLLOWS_TAGS)
         if entry.check not in ("", PAGE):
             yield False
@@ -256,27 +275,40 @@ class Judge:
         if builds & events.lost and starts_tasks and not is_way_back:
             yield False
         homes = {CONTAINER_NODE} if entry.name in CONTAINERS else past.homes
-        if homes & events.off or (entry.needs_ssd and not run.commit.ssd - events.off - run.after.drained and (events.off or not is_same)):
+        drained = run.after.drained | (run.commit.drained if run.step.what == "site" else set())
+        has_no_node = entry.constraints and not run.commit.suitable_nodes(entry) - events.off - drained
+        if homes & events.off or (has_no_node and (events.off or not is_same)):
+            yield is_same
+        if has_no_node and not self._has_run_there(entry):
             yield is_same
         if entry.name not in CONTAINERS and homes & (run.after.drained | run.commit.drained) and not is_same:
             yield False
+
+    def _has_run_there(self, entry: Entry) -> bool:
+        """Return whether a service has worked with these constraints. Only such a one can have been stopped by a drain."""
+        working = self._past[entry.name].working
+        return bool(working) and working.constraints == entry.constraints
 
     def _is_unchanged(self, run: Run, entry: Entry) -> bool:
         past = self._past[entry.name]
         has_old_secret = entry.has_secret and self._secret != run.commit.secret
         has_moved = run.step.what in FOLLOWS_TAGS and not entry.is_database and self._builds(run, entry) != past.builds.get(past.image)
-        return run.step.what in DEPLOYS and entry == past.applied and not (past.is_touched or has_old_secret or has_moved)
+        before = run.before.objects.get(entry.name)
+        gets_value = run.step.exports and entry.in_stack and before and not before.has_shell_value
+        return run.step.what in DEPLOYS and entry == past.applied and not (past.is_touched or has_old_secret or has_moved or gets_value)
 
     def _is_harmless(self, run: Run) -> bool:
         pasts = [(entry, self._past[entry.name]) for entry in run.entries]
-        if not pasts or any(past.is_touched or not past.working for _entry, past in pasts):
+        if run.lacks_variable:
+            return False
+        if not pasts or any((past.is_touched and not entry.is_on_share) or not past.working for entry, past in pasts):
             return False
         if run.step.what == "rollback":
             return any(not run.has_worked(entry.name) for entry, _past in pasts) and all(
                 past.passed == past.working for _entry, past in pasts
             )
         if run.step.what not in DEPLOYS:
-            return not any(past.markers or past.applied.mounts for _entry, past in pasts)
+            return all(past.applied.is_on_share or not (past.markers or past.applied.mounts) for _entry, past in pasts)
         has_same_nodes = run.commit.drained <= run.before.drained and all(
             run.commit.labels(node) == own for node, own in run.before.labels.items()
         )
@@ -305,12 +337,14 @@ class Judge:
         past, found = self._past[entry.name], run.before.objects.get(entry.name)
         if run.step.what == "rollback":
             # a moved tag is a release with the same entry
-            is_other_release = past.applied != past.working or (found and any(map(fails, found.builds)))
+            is_other_release = past.applied != past.working or (found and any(map(entry.fails_with, found.builds)))
             has_failed = past.working and not past.is_touched and not run.has_worked(entry.name) and is_other_release
             return past.builds[past.image] if has_failed else past.all_builds or set(self._events.builds[entry.image])
         if run.step.what not in DEPLOYS:
             if found and found.works:
                 return found.builds
+            if found and (has := self._events.digests.get(found.reference.partition("@")[2])):
+                return {has}
             return set(self._events.builds[found.image if found else entry.image])
         return {build for image in self._images(run, entry) for build in self._builds_of_image(run, entry, image)}
 
@@ -325,12 +359,24 @@ class Judge:
             # also a build that has never worked can have changed the files, so a database may keep it
             return set(pushed)
         if run.step.what in FOLLOWS_TAGS and not entry.is_database:
-            has_other_news = self._events.is_registry_down and run.before.definitions != run.after.definitions
-            return newest | (kept if has_other_news else set())
+            return newest
+        if before and before.image == image and past.builds and (has := self._events.digests.get(before.reference.partition("@")[2])):
+            return {has} | (newest if has in self._events.lost else set())
         if past.image == image and not past.is_touched:
             return kept | (newest if kept & self._events.lost else set())
         of_stack = [self._past[other.name].builds.get(image, set()) for other in run.entries if entry.in_stack and other.in_stack]
         return newest.union(kept, *of_stack, past.all_builds.intersection(pushed))
+
+    def _replicas(self, run: Run, entry: Entry) -> set[int]:
+        before, past = run.before.objects.get(entry.name), self._past[entry.name]
+        if run.step.what == "scale":
+            return {int(run.step.value)}
+        if run.step.what in DEPLOYS and entry.replicas is not None:
+            return {entry.replicas}
+        if run.step.what in DEPLOYS and before and before.replicas == 0:
+            # only a line stops a service here, and this line is gone
+            return {1, past.replicas}
+        return {before.replicas if before else 1}
 
     def _is_as_asked(self, run: Run, entry: Entry, rule: int) -> None:
         name, way = entry.name, run.step.what
@@ -338,23 +384,25 @@ class Judge:
         if way not in DEPLOYS and not before:
             return
         demand(found, rule, "an entry has no object", name)
-        is_stopped = name not in CONTAINERS and (
-            self._past[name].homes & run.after.drained or (entry.needs_ssd and run.commit.ssd <= run.after.drained)
-        )
+        has_no_node = run.commit.suitable_nodes(entry) <= run.after.drained and self._has_run_there(entry)
+        is_stopped = name not in CONTAINERS and (self._past[name].homes & run.after.drained or has_no_node or found.replicas == 0)
         # a deploy of the other services of a stack passes beside one that was broken, and so does an operation that leaves it out
         is_neighbor = way != "site" and len(run.entries) > 1 and not run.has_worked(name) and not run.has_changed(name)
         is_neighbor = is_neighbor and (way not in DEPLOYS or bool(self._past[name].homes & self._events.off))
         demand(found.works or is_stopped or is_neighbor, rule, "a service does not work", name)
         if found.works:
             demand(found.builds <= self._builds(run, entry), rule, "a service has the wrong build", f"{name} has {sorted(found.builds)}")
-        replicas = int(run.step.value) if way == "scale" else (way in DEPLOYS and entry.replicas) or (before.replicas if before else 1)
-        demand(found.replicas == replicas, rule, "a service has the wrong number of replicas", f"{name} has {found.replicas}")
+        demand(
+            found.replicas in self._replicas(run, entry), rule, "a service has the wrong number of replicas", f"{name} has {found.replicas}"
+        )
         if way not in DEPLOYS:
             return
         unknown = {"LINE_PRIVATE=1"} if self._events.skips_file else set()
         demand(found.image in self._images(run, entry), rule, "a service has the wrong tag", f"{name} has {found.image}")
         demand(found.env - unknown == run.commit.env(entry) - unknown, rule, "a service has the wrong variables", name)
-        demand(entry.check in ("", PAGE) or way == "role", rule, "a check fails", name)
+        if run.commit.reads_shell and entry.in_stack:
+            demand(found.has_shell_value or not run.step.exports, rule, "a service lacks the value of the shell", name)
+        demand(entry.check in ("", PAGE) or found.replicas == 0 or way == "role", rule, "a check fails", name)
         for process in found.processes:
             demand(process.rows.keys() == entry.mounts.keys(), rule, "a task has the wrong mounts", name)
             demand(process.secret == run.commit.secret * entry.has_secret, rule, "a task has the wrong secret", name)
@@ -371,9 +419,16 @@ class Judge:
             if entry and run.step.what != "rollback":
                 gone = (before.env & run.commit.env(entry)) - after.env
                 demand(not gone, 2, "a variable is gone", f"{name} lacks {sorted(gone)}")
+                demand(after.has_shell_value or not before.has_shell_value, 2, "the value of another shell is gone", name)
             if before.works and not after.processes:
-                is_bad = entry and run.step.what in DEPLOYS and any(map(fails, self._builds(run, entry)))
-                demand(is_bad or run.allows_interruption or self._events.is_registry_down, 2, "the run has stopped a service", name)
+                is_bad = entry and run.step.what in DEPLOYS and any(map(entry.fails_with, self._builds(run, entry)))
+                is_asked_for = entry in run.entries and entry.replicas == 0
+                demand(
+                    is_bad or is_asked_for or run.allows_interruption or self._events.is_registry_down,
+                    2,
+                    "the run has stopped a service",
+                    name,
+                )
         for node, labels in run.before.labels.items():
             demand(labels & run.commit.labels(node) <= run.after.labels[node], 2, "a label of a node is gone", node)
 
@@ -399,7 +454,8 @@ class Judge:
         if judged and WITHOUT_HOME.isdisjoint(labels):
             demand(all(process.markers == judged[0].markers for process in found.processes), 1, "replicas have split their data", name)
             has_company = any(process.has_had_company for process in judged if process in new or found.replicas > 1)
-            demand(not has_company or run.commit.is_pinned(name), 1, "a file has had two writers", name)
+            is_on_share = any(each and each.is_on_share for each in (entry, past.applied))
+            demand(not has_company or is_on_share or run.commit.is_pinned(name), 1, "a file has had two writers", name)
 
     def _learn_tag(self, run: Run) -> None:
         entry = next(filter(run.commit.follows_variable, run.entries), None)
@@ -418,8 +474,10 @@ class Judge:
             past = self._past[name]
             past.all_builds |= found.builds
             if found.works:
-                past.image, past.builds[found.image] = found.image, found.builds
-            if found.processes:
+                past.image, past.builds[found.image], past.replicas = found.image, found.builds, found.replicas
+            if past.applied and past.applied.is_on_share:
+                past.homes = set()
+            elif found.processes:
                 past.homes = {process.node for process in found.processes if process.rows}
             else:
                 past.homes = found.nodes or past.homes

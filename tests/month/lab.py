@@ -99,6 +99,7 @@ class Lab:
 
     def play(self, project: Path, command: Command) -> Ended:
         own = {
+            **command.environment,
             "ANSIBLE_CONFIG": CHECKOUT / "ansible.cfg",
             "ANSIBLE_NOCOLOR": 1,
             "ANSIBLE_CALLBACK_PLUGINS": CHECKOUT / "tests/integration/callback",
@@ -139,7 +140,7 @@ class Lab:
         processes.sort(key=lambda process: process.identity)
         return read_swarm(services, containers, nodes, processes, lambda port: self._machines.curl(f"http://{NODES[MANAGER]}:{port}/"))
 
-    def push(self, image: str, build: str) -> None:
+    def push(self, image: str, build: str) -> str:
         repository, tag = image.removeprefix(f"{REGISTRY}/").split(":")
         base, layer = f"http://{REGISTRY}/v2/{repository}", _descriptor(self._layer, "layer.v1.tar")
         settings = {"Env": ["PATH=/bin", f"BUILD={build}"], "Cmd": ["/program"]}
@@ -155,7 +156,9 @@ class Lab:
             {"schemaVersion": 2, "mediaType": f"{OCI}.{kind}", "config": _descriptor(config, "config.v1+json"), "layers": [layer]}
         ).encode()
         self._put(f"{base}/manifests/{tag}", manifest, f"{OCI}.{kind}")
-        self._digests[build] = f"{repository}/_manifests/revisions/{_descriptor(manifest, kind)['digest'].replace(':', os.sep)}"
+        digest = _descriptor(manifest, kind)["digest"]
+        self._digests[build] = f"{repository}/_manifests/revisions/{digest.replace(':', os.sep)}"
+        return digest
 
     def _put(self, url: str, content: bytes, kind: str) -> None:
         (self._folder / "upload").write_bytes(content)

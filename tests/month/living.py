@@ -13,7 +13,7 @@ from typing import Any
 from .advice import Attempt, followed
 from .commits import CONTAINERS, HOST_PHASES, STACK, TAGS, Command, Commit, Entry, image_of
 from .judge import Events, Judge, Run
-from .seen import Seen, World
+from .seen import SHELL_VARIABLE, Seen, World
 from .steps import BAD_TAG, DEPLOYS, RUNS, Plot, Step, edited
 
 ROUNDS = 4
@@ -77,7 +77,7 @@ class Month:
     def _push(self, image: str, flaw: str) -> None:
         builds = self._events.builds.setdefault(image, [])
         builds.append(f"{image.rpartition('/')[2].replace(':', '-')}-{len(builds) + 1}{flaw and '-'}{flaw}")
-        self._world.push(image, builds[-1])
+        self._events.digests[self._world.push(image, builds[-1])] = builds[-1]
 
     def _drop_old_builds(self, image: str) -> None:
         for build in set(self._events.builds[image][:-1]) - self._events.lost:
@@ -161,6 +161,7 @@ class Month:
         return current.resolve()
 
     def _play(self, attempt: Attempt, command: Command) -> Run:
+        command = replace(command, environment={SHELL_VARIABLE: "set"} if attempt.step.exports else {})
         before, ended = self._seen, self._world.play(self._project(attempt.commit), command)
         self._seen = self._world.look()
         self._tell(f"$ ansible-playbook {' '.join(command.words)}\n{ended.output}\nexit code {ended.code}")

@@ -5,7 +5,7 @@
 
 import json
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
@@ -18,6 +18,10 @@ MANAGER, *WORKERS = NODES
 FLAGS = "/srv/flags"
 """A program exits while this folder has a file with its name."""
 FOLDERS = (FLAGS, "/srv/files", "/srv/files2")
+SHARE = "/mnt/share"
+"""This folder is the same on all nodes. Only the simulation has it."""
+SHELL_VARIABLE = "OF_PIPELINE"
+"""A Compose file can take it from the shell, with a default."""
 ROWS = "rows"
 """Each program adds a line to this file in its writable mounts. The first line is the marker of the folder."""
 BESIDE = " beside another writer"
@@ -33,8 +37,9 @@ def is_deaf(build: str) -> bool:
     return build.endswith("-deaf")
 
 
-def fails(build: str) -> bool:
-    return crashes(build) or is_deaf(build)
+def lacks_fix(build: str, service: str, env: Collection[str]) -> bool:
+    """Return whether a build crashes only in one of its services, until that gets a new variable."""
+    return build.endswith("-picky") and service == "shop_worker" and "LINE_FIX=1" not in env
 
 
 @dataclass(frozen=True)
@@ -70,6 +75,7 @@ class Found:
     spec: str
     processes: Sequence[Process]
     answers: bool
+    has_shell_value: bool = False
 
     @property
     def image(self) -> str:
@@ -77,7 +83,8 @@ class Found:
 
     @property
     def works(self) -> bool:
-        return self.answers and [process.image for process in self.processes] == [self.reference] * self.replicas
+        images = [process.image for process in self.processes]
+        return self.answers and self.replicas > 0 and images == [self.reference] * self.replicas
 
     @property
     def nodes(self) -> set[str]:
@@ -119,7 +126,9 @@ class World(Protocol):
 
     def play(self, project: Path, command: Command) -> Ended: ...
     def look(self) -> Seen: ...
-    def push(self, image: str, build: str) -> None: ...
+    def push(self, image: str, build: str) -> str:
+        """Return the digest."""
+
     def drop(self, build: str) -> None: ...
     def switch_registry(self, is_down: bool) -> None: ...
     def switch_node(self, node: str, is_off: bool) -> None: ...
@@ -143,7 +152,8 @@ def read_swarm(
         own = [process for process in processes if process.owner == name]
         answers = all(ask(port) in [f"build {process.build}" for process in own] for port in ports)
         env = frozenset(line for line in config.get("Env") or () if line.startswith("LINE_"))
-        return Found(config["Image"], replicas, env, json.dumps(spec, sort_keys=True), own, answers)
+        has_shell_value = f"{SHELL_VARIABLE}=set" in (config.get("Env") or ())
+        return Found(config["Image"], replicas, env, json.dumps(spec, sort_keys=True), own, answers, has_shell_value)
 
     objects = {}
     for spec in (service["Spec"] for service in services):

@@ -31,7 +31,7 @@ def _smaller(plot: Plot) -> Iterator[Plot]:
         for start in range(1 if length > 1 else 0, len(steps) - length):
             yield Plot(first, steps[:start] + steps[start + length :])
     for number, step in enumerate(steps):
-        for flag in ("twice", "accepts"):
+        for flag in ("twice", "accepts", "exports"):
             if getattr(step, flag):
                 yield Plot(first, [*steps[:number], replace(step, **{flag: False}), *steps[number + 1 :]])
     if first.keeps_tag:

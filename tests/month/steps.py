@@ -6,6 +6,7 @@
 import random
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 
 from .commits import (
     CONTAINER,
@@ -16,35 +17,45 @@ from .commits import (
     NEIGHBOR,
     PAGE,
     PORTS,
+    PROXY,
     REPOSITORIES,
     SERVERS,
     TAGS,
     Commit,
     Entry,
 )
-from .seen import NODES, WORKERS
+from .seen import MANAGER, NODES, SHARE, WORKERS
 
 DEPLOYS = ("site", "stack", "service", "pipeline", "role")
 """These apply the commit. `pipeline` is `stack` with a value for the variable of `keep_env`."""
 RUNS = (*DEPLOYS, "rollback", "restart", "scale", "adopt")
+EDITS = ("tag", "line", "unline", "replicas", "start-first", "constrain", "check", "mount", "move", "rename", "unmount", "patch", "delete")
+"""These change one entry. `replicas` without a value deletes this line."""
 GOOD_TAGS, BAD_TAG = TAGS[:-1], TAGS[-1]
 ANONYMOUS = "anonymous"
 LATE_FAILURES = 1000
 """From this seed on, a month can be about a failed release that stays. Lower seeds keep the steps with which they have found faults."""
+MORE_KINDS = 2000
+"""From this seed on, each month has one of the stories in `_Drawing._story`, between its other episodes."""
 
 
 @dataclass(frozen=True)
 class Step:
-    """`name` is a service or a node. After a refusal, the user follows the first advice, or else the one that `accepts` the risk."""
+    """`name` is a service or a node. After a refusal, the user follows the first advice, or else the one that `accepts` the risk.
+
+    The shell of a run that `exports` has the variable of the pipeline.
+    """
 
     what: str
     name: str = ""
     value: str = ""
     accepts: bool = False
     twice: bool = False
+    exports: bool = False
 
     def __str__(self) -> str:
-        return " ".join(filter(None, (self.what, self.name, self.value, "accepting" * self.accepts, "twice" * self.twice)))
+        flags = ("accepting" * self.accepts, "twice" * self.twice, "exporting" * self.exports)
+        return " ".join(filter(None, (self.what, self.name, self.value, *flags)))
 
 
 @dataclass(frozen=True)
@@ -58,7 +69,8 @@ class Plot:
         for entry in self.first.entries.values():
             own = {key: value for key, value in vars(entry).items() if key != "name" and value != getattr(plain, key)}
             described.append(entry.name + "".join(f" {key}={sorted(value) if key == 'lines' else value}" for key, value in own.items()))
-        return f"[{'; '.join(described)}{'; keep_env' * self.first.keeps_tag}] {', '.join(map(str, self.steps))}"
+        flags = "; keep_env" * self.first.keeps_tag + "; shell" * self.first.reads_shell
+        return f"[{'; '.join(described)}{flags}] {', '.join(map(str, self.steps))}"
 
 
 def edited(commit: Commit, step: Step) -> Commit | None:
@@ -71,14 +83,13 @@ def edited(commit: Commit, step: Step) -> Commit | None:
         case "label":
             return replace(commit, ssd=commit.ssd | {step.name})
         case "add":
-            return replace(commit, entries={**commit.entries, step.name: Entry(step.name, mounts={DATABASE_FOLDER: SERVERS[0]})})
+            new = Entry(PROXY, needs_manager=True) if step.name == PROXY else Entry(step.name, mounts={DATABASE_FOLDER: SERVERS[0]})
+            return replace(commit, entries={**commit.entries, step.name: new})
         case "unlabel":
             return commit.changed(step.name, labels={}) if step.name in commit.entries else commit
         case "secret":
             return replace(commit, secret=f"password-{step.value}")
-        case (
-            "tag" | "line" | "unline" | "replicas" | "start-first" | "check" | "mount" | "move" | "rename" | "unmount" | "patch" | "delete"
-        ):
+        case what if what in EDITS:
             return _with_edit(commit, commit.entries[step.name], step) if step.name in commit.entries else commit
     return None
 
@@ -96,7 +107,8 @@ def _with_edit(commit: Commit, entry: Entry, step: Step) -> Commit:
     values = {
         "line": {"lines": entry.lines | {step.value}},
         "unline": {"lines": frozenset(sorted(entry.lines)[1:])},
-        "replicas": {"replicas": int(step.value)} if step.what == "replicas" and entry.name not in CONTAINERS else {},
+        "replicas": {"replicas": int(step.value) if step.value.isdigit() and entry.name not in CONTAINERS else None},
+        "constrain": {"needs_manager": entry.name not in CONTAINERS},
         "start-first": {"starts_first": entry.name not in CONTAINERS},
         "check": {"check": step.value} if entry.name in PORTS else {},
     }
@@ -115,7 +127,8 @@ def _mounts(entry: Entry, step: Step) -> dict[str, str]:
 
 
 def draw(seed: int, episodes: int = 3) -> Plot:
-    return _Drawing(random.Random(seed)).plot(episodes, seed >= LATE_FAILURES)
+    drawing = _Drawing(random.Random(seed))
+    return drawing.plot_with_story(episodes) if seed >= MORE_KINDS else drawing.plot(episodes, seed >= LATE_FAILURES)
 
 
 class _Drawing:
@@ -126,17 +139,29 @@ class _Drawing:
         self._first = self._first_commit()
         self._hero = chance.choice([name for name in self._first.entries if name != NEIGHBOR])
 
+    def _kinds(self) -> list[Callable[[str], Iterator[Step]]]:
+        known = [self._release, self._bad_release, self._push, self._data, self._size, self._deletion]
+        return [*known, self._drain, self._outage, self._by_hand, self._gap, self._operation]
+
+    def plot_with_story(self, episodes: int) -> Plot:
+        story = list(self._story())
+        others = [list(self._one(*self._kinds())(self._name())) for _episode in range(episodes - 1)]
+        others.insert(self._one(0, 0, 1), story)
+        steps = [self._run("site"), *chain.from_iterable(others)]
+        return Plot(self._first, [replace(step, value=MISSING) if step.what == "skip-file" else step for step in steps])
+
+    def _story(self) -> Iterator[Step]:
+        """Each of these can change the first commit and the hero."""
+        return self._one(self._drained_manager, self._stopped_service, self._two_shells, self._share, self._shared_tag)()
+
+    def _cast(self, *names: str) -> str:
+        """Give the first commit these entries, and make the first one the hero."""
+        self._first = replace(self._first, entries={**{name: self._entry(name) for name in names}, **self._first.entries})
+        self._hero = names[0]
+        return self._hero
+
     def plot(self, episodes: int, has_late_failures: bool) -> Plot:
-        known: list[Callable[[str], Iterator[Step]]] = [
-            self._release,
-            self._bad_release,
-            self._push,
-            self._data,
-            self._size,
-            self._deletion,
-        ]
-        known += [self._drain, self._outage, self._by_hand, self._gap, self._operation]
-        kinds = self._chance.sample(known, 2)
+        kinds = self._chance.sample(self._kinds(), 2)
         steps = [Step("push", self._hero, "bad")] if self._sometimes(0.06) else []
         steps.append(self._run("site"))
         first_episode = len(steps)
@@ -321,3 +346,47 @@ class _Drawing:
         yield self._run(what, "" if what == "adopt" else name)
         if self._sometimes():
             yield self._deploy(name)
+
+    def _drained_manager(self) -> Iterator[Step]:
+        """A new service, or one that runs, needs the manager while this is drained."""
+        name = self._one(PROXY, PROXY, self._cast(self._one("web", "shop_worker")))
+        # a service with local data cannot follow a constraint
+        self._first = self._first.changed(self._hero, mounts={})
+        yield from (Step("drain", MANAGER), self._run("site"))
+        yield Step("add" if name == PROXY else "constrain", name)
+        yield from (self._deploy(name) for _try in range(self._one(1, 2)))
+        yield from (Step("activate"), self._run("site"))
+
+    def _stopped_service(self) -> Iterator[Step]:
+        name = self._cast(self._one("web", "db", "shop_app", "shop_worker"))
+        yield from (Step("replicas", name, "0"), self._deploy(name))
+        if self._sometimes(0.4):
+            yield from (self._small_edit(name), self._deploy(name))
+        yield from (Step("replicas", name, self._one("", "", "", "1")), self._deploy(name))
+
+    def _two_shells(self) -> Iterator[Step]:
+        """Only the shell of the pipeline has a variable of the Compose file."""
+        name = self._cast("shop_app")
+        self._first = replace(self._first, reads_shell=True)
+        yield replace(self._deploy(name), exports=True)
+        for _run in range(2):
+            if self._sometimes():
+                yield self._small_edit(name)
+            yield self._one(self._deploy(name), self._deploy(name), self._run(self._one("restart", "rollback"), name))
+
+    def _share(self) -> Iterator[Step]:
+        name = self._cast(self._one("web", "shop_app"))
+        self._first = self._first.changed(name, mounts={"/data": SHARE}, replicas=self._one(None, 1, 3))
+        for _change in range(2):
+            replicas = self._one("1", "2", "3")
+            changes = (Step("start-first", name), Step("replicas", name, replicas), Step("drain", self._one(*WORKERS)))
+            yield self._one(*changes, self._run("scale", name, replicas), self._run("restart", name))
+            yield from (self._small_edit(name), self._deploy(name))
+
+    def _shared_tag(self) -> Iterator[Step]:
+        """A new build fails in one of the two services that have its tag. The fix is a variable."""
+        name = self._cast("shop_worker", "shop_app")
+        yield from (Step("push", name, "picky"), self._run("stack"))
+        if self._sometimes(0.3):
+            yield self._one(Step("push", name), self._run("restart", name), self._run("site"))
+        yield from (Step("line", name, "FIX"), self._deploy(name))

@@ -21,7 +21,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, Protocol
 
-from month.seen import FOLDERS, NODES
+from month.seen import FOLDERS, NODES, SHARE
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 CLONE_FS, CLONE_NEWNS, CLONE_NEWNET = 0x200, 0x20000, 0x40000000
@@ -85,14 +85,26 @@ class Machines:
         for name in OWN_FOLDERS:
             (self.folder / node / name).mkdir(parents=True)
             subprocess.run(["mount", "--no-mtab", "--bind", self.folder / node / name, f"/{name}"], check=True)
+        self._mount_share(node)
         lines = ["link set lo up", "link add eth0 type bridge", f"address add {address}/24 dev eth0", "link set eth0 up"]
         subprocess.run(["ip", "-batch", "-"], input="\n".join([*lines, "route add default via 10.97.0.1"]), text=True, check=True)
         found = _namespaces()
         _enter(self._controller, began)
         return found
 
+    def _mount_share(self, node: str) -> None:
+        """A user namespace cannot mount NFS, so the node gets a folder of all nodes, and a table of mounts that calls it NFS."""
+        parent = os.path.dirname(SHARE)
+        self.path("", SHARE).mkdir(parents=True, exist_ok=True)
+        table = self.path(node, "mounts")
+        table.write_text(f"{Path('/proc/mounts').read_text()}files:/export {parent} nfs4 rw 0 0\n")
+        for source, target in ((self.path("", parent), parent), (table, f"/proc/{os.getpid()}/mounts")):
+            subprocess.run(["mount", "--no-mtab", "--bind", source, target], check=True)
+
     def install(self) -> None:
         """Give each node empty disks."""
+        for path in self.path("", SHARE).iterdir():
+            path.unlink()
         for node in NODES:
             for path in (path for name in OWN_FOLDERS for path in (self.folder / node / name).iterdir()):
                 shutil.rmtree(path) if path.is_dir() else path.unlink()

@@ -13,7 +13,7 @@ from fakes import containers, documents
 from fakes.engine import Call, FakeEngine, Json
 from fakes.refusal import Refusal
 
-from month.seen import BESIDE, FLAGS, ROWS, Process, crashes
+from month.seen import BESIDE, FLAGS, ROWS, SHARE, Process, crashes, lacks_fix
 
 from .clock import CLOCK
 from .orchestrator import Orchestrator
@@ -88,7 +88,11 @@ class Node(FakeEngine):
             "Id": identity,
             "Name": f"/{name}.{task['Slot']}.{task['ID']}",
             "Image": digest_of(self._build(spec["Image"])),
-            "Config": {"Image": spec["Image"], "Labels": {f"com.docker.swarm.{key}": value for key, value in names.items()}},
+            "Config": {
+                "Image": spec["Image"],
+                "Env": spec.get("Env"),
+                "Labels": {f"com.docker.swarm.{key}": value for key, value in names.items()},
+            },
             "HostConfig": {"NetworkMode": "default", "Mounts": spec.get("Mounts")},
             "State": {"Status": "running", "Running": True, "Paused": False, "Pid": 0, "Error": ""},
             "NetworkSettings": {"Networks": {}},
@@ -123,7 +127,7 @@ class Node(FakeEngine):
 
     def _run(self, key: str, owner: str, container: Json, secret: str = "") -> None:
         build = self.images_by_id()[container["Image"]]
-        if crashes(build) or self._path(f"{FLAGS}/{owner}").exists():
+        if crashes(build) or lacks_fix(build, owner, container["Config"].get("Env") or ()) or self._path(f"{FLAGS}/{owner}").exists():
             return
         folders = {mount["Destination"]: self._path(mount["Source"]) for mount in container["Mounts"] if mount["RW"]}
         for folder in folders.values():
@@ -137,7 +141,7 @@ class Node(FakeEngine):
         return {digest_of(build): build for build in self.builds.values()}
 
     def _path(self, path: str) -> Path:
-        return self.root / path.lstrip("/")
+        return (self.root.parent if path == SHARE else self.root) / path.lstrip("/")
 
     def _mount(self, mount: Json, container: str) -> Json:
         shown = {"Type": mount["Type"], "Source": mount.get("Source"), "Destination": mount["Target"], "RW": not mount.get("ReadOnly")}

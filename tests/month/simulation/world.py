@@ -6,9 +6,11 @@
 import copy
 import itertools
 import json
+import os
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from fakes import documents
@@ -76,7 +78,8 @@ class Simulation:
 
     def play(self, project: Path, command: Command) -> Ended:
         CLOCK.run_began = CLOCK.now
-        code, output = self._playbooks.run(project, command)
+        with patch.dict(os.environ, command.environment):
+            code, output = self._playbooks.run(project, command)
         return Ended(code, output, has_timed_out=CLOCK.now - CLOCK.run_began >= self.wait_timeout)
 
     def look(self) -> Seen:
@@ -87,8 +90,9 @@ class Simulation:
         documents = (list(self._swarm.services.values()), containers, list(self._swarm.nodes.values()))
         return read_swarm(*documents, processes, lambda port: self.answer(MANAGER, port))
 
-    def push(self, image: str, build: str) -> None:
+    def push(self, image: str, build: str) -> str:
         self._registry.tags[image] = self._registry.digests[digest_of(build)] = build
+        return digest_of(build)
 
     def drop(self, build: str) -> None:
         self._registry.digests.pop(digest_of(build), None)
