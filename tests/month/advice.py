@@ -66,6 +66,10 @@ class Case:
     def with_mounts_as_before(self) -> Attempt:
         return self.changed(mounts=self.passed.entries[self.name].mounts) if self.name in self.passed.entries else self.attempt
 
+    def with_lines_as_before(self) -> Attempt:
+        lines = self.attempt.commit.entries.get(self.name, Entry("")).lines
+        return self.changed(lines=lines.union(re.findall(r"\bLINE_(?!PRIVATE)(\w+)", self.problem)))
+
     def with_new_volume(self, target: str, label: str, value: str) -> Attempt:
         mounts = self.attempt.commit.entries.get(self.name, Entry("")).mounts
         return replace(self, attempt=self.changed(mounts={**mounts, target: f"{self.name}-new"})).with_label(label, value)
@@ -93,6 +97,9 @@ ADVICE = (
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
     Advice(rf"Set {SHELL_VARIABLE} in the environment", Case.in_shell_of_pipeline),
+    Advice(r"To keep them, (?:add|put)", Case.with_lines_as_before),
+    Advice(r"set `exact: true`", lambda case: case.with_option("exact", True), accepts=True),
+    Advice(r"set `prune_settings: true`", lambda case: case.with_stack_option("prune_settings", True), accepts=True),
     Advice(r"Use another volume", lambda case: case.changed(mounts={DATABASE_FOLDER: f"{case.name}-own"})),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),

@@ -46,6 +46,8 @@ PRIVATE = "private/all.yml"
 """A file that Ansible skips if it is missing, since the inventory only has a link to it."""
 MISSING, MISSPELLED = "missing", "misspelled"
 """Why it skips this file. It also does so if the name of the link misses that of its group."""
+PLACES = ("", "group-vars", "play", "other-play", "role")
+"""Where an entry is written: in the inventory, in `group_vars` beside a playbook, in the `vars` of one of two playbooks, or in a role."""
 type Json = dict[str, Any]
 
 
@@ -66,6 +68,7 @@ class Entry:
     needs_ssd: bool = False
     needs_manager: bool = False
     check: str = ""
+    place: str = ""
     labels: Mapping[str, str] = field(default_factory=dict)
     options: Mapping[str, Any] = field(default_factory=dict)
 
@@ -80,6 +83,15 @@ class Entry:
     @property
     def image(self) -> str:
         return image_of(self.name, self.tag)
+
+    @property
+    def owner(self) -> str:
+        return "inventory" if self.place in PLACES[:2] else self.place
+
+    @property
+    def kind(self) -> str:
+        """The role that deploys it."""
+        return "stacks" if self.in_stack else "containers" if self.name in CONTAINERS else "services"
 
     @property
     def is_on_share(self) -> bool:
@@ -121,6 +133,11 @@ class Commit:
         entries = {key: entry for key, entry in self.entries.items() if key != name}
         return replace(self, entries=entries, patched=self.patched if self.patched in entries else "")
 
+    def place_of(self, name: str) -> str:
+        """Return the place of an entry. All services of the stack have one."""
+        own = [entry for entry in self.entries.values() if entry.name == name or (entry.in_stack and Entry(name).in_stack)]
+        return own[0].place if own else ""
+
     def follows_variable(self, entry: Entry) -> bool:
         return self.keeps_tag and entry.in_stack and not entry.is_database
 
@@ -147,7 +164,8 @@ class Commit:
             "inventory/hosts.yml": self._hosts(connection),
             "inventory/group_vars/swarm.yml": {**self._variables(folder), "swarm_wait_timeout": wait_timeout, "swarm_compare_timeout": 10},
             "compose.yml": self._compose(),
-            **{f"{role}.yml": [_play(role)] for role in ("services", "stacks", "containers")},
+            **{playbook_of(kind, ""): [_play(_import(kind))] for kind in ("services", "stacks", "containers")},
+            **self._own_plays(folder),
             **({PRIVATE: {"private_line": "1", "private_label": "a"}} if gap != MISSING else {}),
         }
         for name, content in files.items():
@@ -167,7 +185,7 @@ class Commit:
 
     def _variables(self, folder: Path) -> Json:
         entries = self.entries.values()
-        services = [self._entry(entry) for entry in entries if not entry.in_stack and entry.name not in CONTAINERS]
+        services = self._list("services", "", folder)
         if self.patched:
             services.append({"name": self.patched, "env": {**self._entry(self.entries[self.patched])["env"], "PATCHED": "1"}})
         found: Json = {"swarm_services": services}
@@ -175,12 +193,32 @@ class Commit:
             found["swarm_secrets"] = [{"name": "token", "content": self.secret}]
         if checks := [{"service": entry.name, "port": PORTS[entry.name], "contains": entry.check} for entry in entries if entry.check]:
             found["swarm_checks"] = checks
-        if any(entry.in_stack for entry in entries):
-            tags = [entry.tag for entry in entries if self.follows_variable(entry)]
-            kept = {"env": {"TAG": tags[0]}, "keep_env": ["TAG"]} if tags else {}
-            # only a full path shows that the stack of a role is that of the inventory
-            found["swarm_stacks"] = [{"name": STACK, "files": [str(folder.parent / "current/compose.yml")], **kept, **self.stack_options}]
+        if stacks := self._list("stacks", "", folder):
+            found["swarm_stacks"] = stacks
         return found
+
+    def _list(self, kind: str, place: str, folder: Path) -> list[Json]:
+        entries = [entry for entry in self.entries.values() if (entry.kind, entry.place) == (kind, place)]
+        if kind == "services" or not entries:
+            return [self._entry(entry) for entry in entries]
+        tags = [entry.tag for entry in entries if self.follows_variable(entry)]
+        kept = {"env": {"TAG": tags[0]}, "keep_env": ["TAG"]} if tags else {}
+        return [{"name": STACK, "files": [str(folder / "compose.yml")], **kept, **self.stack_options}]
+
+    def _own_plays(self, folder: Path) -> Json:
+        """Return the files with the entries that are not in the inventory, and the playbooks that deploy them."""
+        files: Json = {}
+        for kind, place in dict.fromkeys((entry.kind, entry.place) for entry in self.entries.values() if entry.place):
+            entries, play = self._list(kind, place, folder), _play(_import(kind))
+            if place == "group-vars":
+                files.setdefault(f"{place}/group_vars/swarm.yml", {})[f"swarm_{kind}"] = entries
+            elif place == "role":
+                files[f"roles/app/tasks/{kind}.yml"] = [{**_import(kind), "vars": {f"{kind}_list": entries}}]
+                play = _play({"ansible.builtin.import_tasks": f"../roles/app/tasks/{kind}.yml"})
+            else:
+                play["vars"] = {f"swarm_{kind}": entries}
+            files[playbook_of(kind, place)] = [play]
+        return files
 
     def _entry(self, entry: Entry) -> Json:
         env = {"NAME": entry.name, **{f"LINE_{line}": "1" for line in sorted(entry.lines)}}
@@ -223,13 +261,16 @@ class Commit:
         return {"services": services, "volumes": volumes}
 
 
-def _play(role: str) -> Json:
-    return {
-        "hosts": "swarm",
-        "gather_facts": False,
-        "become": True,
-        "tasks": [{"ansible.builtin.import_role": {"name": f"meshwork.swarm.{role}"}}],
-    }
+def playbook_of(kind: str, place: str) -> str:
+    return str(Path(place, f"{kind}.yml"))
+
+
+def _import(role: str) -> Json:
+    return {"ansible.builtin.import_role": {"name": f"meshwork.swarm.{role}"}}
+
+
+def _play(task: Json) -> Json:
+    return {"hosts": "swarm", "gather_facts": False, "become": True, "tasks": [task]}
 
 
 @dataclass(frozen=True)

@@ -4,19 +4,20 @@
 """The six rules of a month. The judge knows the commits, the events and what it sees, and nothing of the collection.
 
 1. After exit code 0, each service is as its entry says, answers with the right build, and sees its markers. No file has had two writers.
-2. Nothing is gone whose line is still written, or whose file the run could not read.
+2. Nothing is gone whose line is still written, or whose file the run could not read. Only its owner deletes a line unasked.
 3. A second run changes nothing.
 4. A return to what has worked passes without an edit, also with another tag, variable or secret.
 5. The advice of a refusal gets the user through. The same mistake is refused again later.
 6. What was broken before a run delays it by seconds, and stops no other deploy or rollback.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from itertools import combinations
 
-from .commits import CONTAINER_NODE, CONTAINERS, PAGE, Commit, Entry, image_of
+from .commits import CONTAINER_NODE, CONTAINERS, PAGE, STACK, Commit, Entry, image_of
 from .seen import Ended, Found, Seen
 from .steps import DEPLOYS, Step
 
@@ -75,6 +76,8 @@ class Past:
     is_touched: bool = False
     """Whether anything but a deploy has changed it since the last one passed."""
     was_asked_for: bool = False
+    owners: set[str] = field(default_factory=set)
+    """Who can have defined it last. A run that has failed can have taken it over, or not."""
 
 
 @dataclass(frozen=True)
@@ -90,12 +93,14 @@ class Run:
     def entries(self) -> list[Entry]:
         """Those that the run is about."""
         step, entries = self.step, self.commit.entries.values()
-        if step.what in ("site", "adopt"):
+        if step.what == "adopt":
             return list(entries)
+        if step.what == "site":
+            return [entry for entry in entries if not entry.place]
         if self.has_stack and step.what != "scale":
             return [entry for entry in entries if entry.in_stack]
         if step.what == "role":
-            return [entry for entry in entries if not entry.in_stack and (entry.name in CONTAINERS) == (step.name in CONTAINERS)]
+            return [entry for entry in entries if (entry.kind, entry.place) == (Entry(step.name).kind, self.commit.place_of(step.name))]
         return [entry for entry in entries if entry.name == step.name]
 
     @property
@@ -125,6 +130,11 @@ class Run:
         has_value = any(found.has_shell_value for found in self.before.objects.values())
         return has_value and self.step.what in DEPLOYS and self.has_stack and not self.step.exports
 
+    def lost_lines(self, entry: Entry) -> frozenset[str]:
+        """Return the variables of a service that a deploy of its entry would remove."""
+        before = self.before.objects.get(entry.name)
+        return before.env - self.commit.env(entry) if before and self.step.what in DEPLOYS else frozenset()
+
     def has_changed(self, name: str) -> bool:
         return name in self.after.objects and (
             name not in self.before.objects or self.before.objects[name].spec != self.after.objects[name].spec
@@ -138,7 +148,8 @@ def _form(entry: Entry | None) -> Entry | None:
     """Return an entry without what each release may change. Any number of tasks may write to a share."""
     if entry and entry.is_on_share:
         entry = replace(entry, replicas=None, starts_first=False)
-    return entry and replace(entry, tag="", lines=frozenset(), labels={key: value for key, value in entry.labels.items() if key != ABANDON})
+    labels = {key: value for key, value in entry.labels.items() if key != ABANDON} if entry else {}
+    return entry and replace(entry, tag="", place="", lines=frozenset(), labels=labels)
 
 
 def _one_server_for_each_database(seen: Seen) -> None:
@@ -201,6 +212,9 @@ class Judge:
             labels = {node: run.commit.labels(node) for node in run.after.labels}
             is_applied = (run.after.labels, run.after.drained) == (labels, run.commit.drained)
             demand(is_applied or self._events.skips_file, 1, "the nodes differ from the inventory")
+            for name in (name for name, past in self._past.items() if past.owners and "inventory" not in past.owners):
+                subject = f"stack {STACK}" if Entry(name).in_stack else name
+                demand(not re.search(rf"lacks .*\b{subject}\b", run.ended.output), 1, "site names the object of another owner", name)
 
     def failed(self, run: Run) -> None:
         """Judge a run that has failed, and that has no further advice."""
@@ -227,6 +241,8 @@ class Judge:
         if all(found.works for found in run.before.objects.values()) and not any(past.is_touched for past in self._past.values()):
             demand(run.ended.code == 0 or self._events.off, 3, "site fails after adopt")
         demand(not run.replaced, 3, "site replaces tasks after adopt", run.replaced)
+        for past in self._past.values():
+            past.owners.add("inventory")
 
     def learn(self, run: Run) -> None:
         """Remember a run that is judged."""
@@ -243,6 +259,7 @@ class Judge:
                 past.is_touched = False
             if is_deploy:
                 past.applied = entry
+                past.owners = {entry.owner} | (past.owners if run.ended.code else set())
                 past.working = entry if found.works else past.working
                 past.passed = entry if run.ended.code == 0 else past.passed
                 self._secret = run.commit.secret if entry.has_secret else self._secret
@@ -299,7 +316,7 @@ class Judge:
 
     def _is_harmless(self, run: Run) -> bool:
         pasts = [(entry, self._past[entry.name]) for entry in run.entries]
-        if run.lacks_variable:
+        if run.lacks_variable or any(self._past[entry.name].owners != {entry.owner} and run.lost_lines(entry) for entry in run.entries):
             return False
         if not pasts or any((past.is_touched and not entry.is_on_share) or not past.working for entry, past in pasts):
             return False
@@ -360,7 +377,7 @@ class Judge:
             return set(pushed)
         if run.step.what in FOLLOWS_TAGS and not entry.is_database:
             return newest
-        if before and before.image == image and past.builds and (has := self._events.digests.get(before.reference.partition("@")[2])):
+        if before and before.image == image and kept and (has := self._events.digests.get(before.reference.partition("@")[2])):
             return {has} | (newest if has in self._events.lost else set())
         if past.image == image and not past.is_touched:
             return kept | (newest if kept & self._events.lost else set())
@@ -420,6 +437,9 @@ class Judge:
                 gone = (before.env & run.commit.env(entry)) - after.env
                 demand(not gone, 2, "a variable is gone", f"{name} lacks {sorted(gone)}")
                 demand(after.has_shell_value or not before.has_shell_value, 2, "the value of another shell is gone", name)
+                has_consent = "exact" in entry.options or (entry.in_stack and {"prune", "prune_settings"} & run.commit.stack_options.keys())
+                may_remove = has_consent or entry.owner in self._past[name].owners or not self._past[name].owners
+                demand(may_remove or run.lost_lines(entry) <= after.env, 2, "another owner has removed a variable", name)
             if before.works and not after.processes:
                 is_bad = entry and run.step.what in DEPLOYS and any(map(entry.fails_with, self._builds(run, entry)))
                 is_asked_for = entry in run.entries and entry.replicas == 0

@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from .advice import Attempt, followed
-from .commits import CONTAINERS, HOST_PHASES, STACK, TAGS, Command, Commit, Entry, image_of
-from .judge import Events, Judge, Run
+from .commits import CONTAINERS, HOST_PHASES, STACK, TAGS, Command, Commit, Entry, image_of, playbook_of
+from .judge import FOLLOWS_TAGS, Events, Judge, Run
 from .seen import SHELL_VARIABLE, Seen, World
 from .steps import BAD_TAG, DEPLOYS, RUNS, Plot, Step, edited
 
@@ -139,7 +139,7 @@ class Month:
             case "site":
                 return Command("meshwork.swarm.site", attempt.extra, HOST_PHASES)
             case "role":
-                return Command(f"{'stacks' if in_stack else 'containers' if step.name in CONTAINERS else 'services'}.yml", attempt.extra)
+                return Command(playbook_of(Entry(step.name).kind, attempt.commit.place_of(step.name)), attempt.extra)
             case "pipeline" if any(map(attempt.commit.follows_variable, entries.values())):
                 return Command(
                     "meshwork.swarm.stack", (selection, json.dumps({"stack_options": {"env": {"TAG": step.value}}}), *attempt.extra)
@@ -151,14 +151,11 @@ class Month:
 
     def _project(self, commit: Commit) -> Path:
         """Return a checkout. As in a pipeline, each commit has its own."""
-        current = self._folder / "current"
         if self._checked_out != (commit, self._events.skips_file):
             self._checked_out = commit, self._events.skips_file
-            folder = self._folder / f"checkout{next(_checkouts)}"
-            commit.write(folder, self._connection, self._world.wait_timeout, self._events.skips_file)
-            current.unlink(missing_ok=True)
-            current.symlink_to(folder)
-        return current.resolve()
+            self._checkout = self._folder / f"checkout{next(_checkouts)}"
+            commit.write(self._checkout, self._connection, self._world.wait_timeout, self._events.skips_file)
+        return self._checkout
 
     def _play(self, attempt: Attempt, command: Command) -> Run:
         command = replace(command, environment={SHELL_VARIABLE: "set"} if attempt.step.exports else {})
@@ -169,6 +166,10 @@ class Month:
         return Run(attempt.step, attempt.commit, any("interruption" in text for text in attempt.extra), before, ended, self._seen)
 
     def _run(self, step: Step) -> None:
+        name = step.name or f"{STACK}_app"
+        if step.what in FOLLOWS_TAGS and self._commit.place_of(name):
+            # our playbooks do not have this entry
+            step = replace(step, what="role", name=name, value="")
         attempt = Attempt(self._commit, step)
         for rounds_left in reversed(range(ROUNDS)):
             if not (command := self._command(attempt)):
@@ -199,7 +200,9 @@ class Month:
     def _note_passed(self, run: Run) -> None:
         """A deploy passes only the entries that it is about."""
         if run.step.what == "site":
-            self._passed = run.commit
+            elsewhere = {name: self._passed.entries.get(name) for name, entry in run.commit.entries.items() if entry.place}
+            entries = {**run.commit.entries, **elsewhere}
+            self._passed = replace(run.commit, entries={name: entry for name, entry in entries.items() if entry})
             return
         for name in run.left_services:
             self._passed = self._passed.without(name)

@@ -16,6 +16,7 @@ from .commits import (
     MISSPELLED,
     NEIGHBOR,
     PAGE,
+    PLACES,
     PORTS,
     PROXY,
     REPOSITORIES,
@@ -37,6 +38,8 @@ LATE_FAILURES = 1000
 """From this seed on, a month can be about a failed release that stays. Lower seeds keep the steps with which they have found faults."""
 MORE_KINDS = 2000
 """From this seed on, each month has one of the stories in `_Drawing._story`, between its other episodes."""
+OTHER_PLACES = 3000
+"""From this seed on, the entries can be outside of the inventory, and they move."""
 
 
 @dataclass(frozen=True)
@@ -87,6 +90,11 @@ def edited(commit: Commit, step: Step) -> Commit | None:
             return replace(commit, entries={**commit.entries, step.name: new})
         case "unlabel":
             return commit.changed(step.name, labels={}) if step.name in commit.entries else commit
+        case "place":
+            moved = [name for name in commit.entries if name == step.name or (Entry(name).in_stack and Entry(step.name).in_stack)]
+            for name in moved:
+                commit = commit.changed(name, place=step.value)
+            return replace(commit, patched="") if commit.patched in moved else commit
         case "secret":
             return replace(commit, secret=f"password-{step.value}")
         case what if what in EDITS:
@@ -103,7 +111,7 @@ def _with_edit(commit: Commit, entry: Entry, step: Step) -> Commit:
     if step.what == "delete":
         return commit.without(entry.name)
     if step.what == "patch":
-        return replace(commit, patched=entry.name) if entry.in_stack else commit
+        return replace(commit, patched=entry.name) if entry.in_stack and not entry.place else commit
     values = {
         "line": {"lines": entry.lines | {step.value}},
         "unline": {"lines": frozenset(sorted(entry.lines)[1:])},
@@ -128,7 +136,13 @@ def _mounts(entry: Entry, step: Step) -> dict[str, str]:
 
 def draw(seed: int, episodes: int = 3) -> Plot:
     drawing = _Drawing(random.Random(seed))
+    if seed >= OTHER_PLACES:
+        return drawing.plot_with_places(episodes)
     return drawing.plot_with_story(episodes) if seed >= MORE_KINDS else drawing.plot(episodes, seed >= LATE_FAILURES)
+
+
+def _with_missing_file(steps: Sequence[Step]) -> list[Step]:
+    return [replace(step, value=MISSING) if step.what == "skip-file" else step for step in steps]
 
 
 class _Drawing:
@@ -148,7 +162,24 @@ class _Drawing:
         others = [list(self._one(*self._kinds())(self._name())) for _episode in range(episodes - 1)]
         others.insert(self._one(0, 0, 1), story)
         steps = [self._run("site"), *chain.from_iterable(others)]
-        return Plot(self._first, [replace(step, value=MISSING) if step.what == "skip-file" else step for step in steps])
+        return Plot(self._first, _with_missing_file(steps))
+
+    def plot_with_places(self, episodes: int) -> Plot:
+        self._cast(self._one("web", "shop_app") if self._hero in CONTAINERS else self._hero)
+        self._first = self._first.changed(self._hero, lines=frozenset("ABC"), check="")
+        steps = [Step("place", self._hero, self._one(*PLACES)), self._run("site"), self._run("role", self._hero)]
+        for _episode in range(episodes):
+            steps += self._one(self._relocation, self._relocation, self._release, self._one(*self._kinds()))(self._hero)
+        return Plot(self._first, _with_missing_file(steps))
+
+    def _relocation(self, name: str) -> Iterator[Step]:
+        """An entry moves to another file, and can lose a line in the same commit or in the next one."""
+        yield Step("place", name, self._one(*PLACES))
+        if self._sometimes():
+            yield self._run("role", name)
+        yield from (Step("unline", name), self._run("role", name))
+        if self._sometimes():
+            yield self._run("site")
 
     def _story(self) -> Iterator[Step]:
         """Each of these can change the first commit and the hero."""
