@@ -89,4 +89,4 @@ def test_a_drain_asks_before_it_stops_a_service_and_then_blocks_no_deploy() -> N
     assert refused.returncode and "the drain of node2 stops it, because it is pinned" in refused.output, refused.output[-3000:]
     for ended in passed:
         assert ended.returncode == 0, ended.output[-3000:]
-    assert "the inventory drains its node" in passed[1].output and left == []
+    assert "does not wait" not in passed[1].output and left == []

@@ -43,6 +43,7 @@ class Firewall(Registered, total=False):
     missing_docker_rules: list[str]
     lost_docker_rules: list[str]
     reloads_firewalld: bool
+    notes: list[str]
 
 
 FIREWALL_RESULT = Result("firewall_result", Firewall)

@@ -237,9 +237,7 @@ def test_a_drain_needs_no_consent_for_a_service_that_moves(swarm, entry, options
 def test_the_service_of_a_drained_node_is_neither_a_failure_nor_drift(drained, check):
     result = drained.run(CACHE, check=check, **DRAINED)
     assert (result["failed"], result["changed"], drained.seconds) == (False, False, 0)
-    assert drained.run_module.warnings == [
-        "service cache: it is down, because the inventory drains its node. The run does not wait for it."
-    ]
+    assert drained.run_module.warnings == []
 
 
 ON_NODE2 = {"placement": {"constraints": ["node.hostname == node2"]}}

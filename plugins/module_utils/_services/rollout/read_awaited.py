@@ -19,6 +19,9 @@ from ..progress.service_progress import Progress
 from ..releases.unverified import CHECK, is_unfinished
 from .work import Rollout, changes_service
 
+DRAINED = "the inventory drains its node"
+"""The step of the drain has named this service, so it gets no warning."""
+
 
 def with_waits(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
     """Note which services do not run before the first step. Return the plan with a warning for each that the wait leaves out."""
@@ -37,7 +40,7 @@ def with_waits(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
         run.waiting.spares = False
     names = run.awaited if run.context.drained else sorted(run.state.old_failures)
     reasons = {service.name: why_left_out(run, service, plan.before) for service in run.progress(names)}
-    warnings = [f"service {name}: {reason}. The run does not wait for it." for name, reason in reasons.items() if reason]
+    warnings = [f"service {name}: {reason}. The run does not wait for it." for name, reason in reasons.items() if reason not in ("", DRAINED)]
     steps = tuple(step for step in plan.steps if not (step.action == CHECK and reasons.get(step.name)))
     return replace(plan, steps=steps, warnings=plan.warnings if run.context.warned else (*plan.warnings, *warnings))
 
@@ -69,7 +72,7 @@ def with_absent_nodes(run: Rollout, service: Progress, found: Services) -> Progr
 def why_left_out(run: Rollout, service: Progress, found: Services) -> str:
     """Return why the wait leaves out a service; "" if it does not."""
     if service.requested and not with_absent_nodes(run, service, found).requested:
-        return "it is down, because the inventory drains its node"
+        return DRAINED
     if not (service.is_failing and service.name in run.state.old_failures):
         return ""
     # each retry of a release fails until it works, however old the release is
