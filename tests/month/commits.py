@@ -171,6 +171,7 @@ class Commit:
         for name, content in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_text(yaml.dump(json.loads(json.dumps(content)), Dumper=yaml.CSafeDumper, sort_keys=False))
+        (folder / ".git").mkdir()
         (folder / "inventory/group_vars" / ("al.yml" if gap == MISSPELLED else "all.yml")).symlink_to(f"../../{PRIVATE}")
 
     def _hosts(self, connection: Mapping[str, Json]) -> Json:
@@ -191,8 +192,8 @@ class Commit:
         found: Json = {"swarm_services": services}
         if any(entry.has_secret for entry in entries):
             found["swarm_secrets"] = [{"name": "token", "content": self.secret}]
-        if checks := [{"service": entry.name, "port": PORTS[entry.name], "contains": entry.check} for entry in entries if entry.check]:
-            found["swarm_checks"] = checks
+        if checked := [entry for entry in entries if entry.check and not entry.place]:
+            found["swarm_checks"] = [{"service": entry.name, "port": PORTS[entry.name], "contains": entry.check} for entry in checked]
         if stacks := self._list("stacks", "", folder):
             found["swarm_stacks"] = stacks
         return found
