@@ -129,6 +129,10 @@ def _managers_without_leader(cluster: Cluster) -> Iterator[HostProblem]:
 def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str], workers: Sequence[ReportedHost]) -> HostProblem:
     """Return the problem of a swarm without a leader. `hosts` are its managers that answer, `locked` those that are locked."""
     managers = max((host.membership for host in hosts), key=lambda membership: len(membership.managers)).managers
+    if len(managers) == 1:
+        # a single manager needs no other vote, so its list lacks a demoted host that has joined Raft again
+        for worker in workers:
+            managers += tuple(peer for peer in worker.membership.managers if host_part(peer[1]) == worker.membership.node_addr)
     answering = {host.membership.node_addr for host in hosts}
     answering |= {host_part(address) for host in hosts for address in host.membership.answering or ()}
     missing = [address for _id, address in managers if host_part(address) not in answering]
