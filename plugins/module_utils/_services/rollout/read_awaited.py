@@ -40,7 +40,8 @@ def with_waits(run: Rollout, plan: Plan[Services]) -> Plan[Services]:
         run.waiting.spares = False
     names = run.awaited if run.context.drained else sorted(run.state.old_failures)
     reasons = {service.name: why_left_out(run, service, plan.before) for service in run.progress(names)}
-    warnings = [f"service {name}: {reason}. The run does not wait for it." for name, reason in reasons.items() if reason not in ("", DRAINED)]
+    named = {name: reason for name, reason in reasons.items() if reason not in ("", DRAINED)}
+    warnings = [f"service {name}: {reason}. The run does not wait for it." for name, reason in named.items()]
     steps = tuple(step for step in plan.steps if not (step.action == CHECK and reasons.get(step.name)))
     return replace(plan, steps=steps, warnings=plan.warnings if run.context.warned else (*plan.warnings, *warnings))
 

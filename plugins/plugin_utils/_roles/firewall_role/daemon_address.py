@@ -38,9 +38,7 @@ def unbound_ports(run: Run, manager: str) -> Iterator[str]:
             if not limits_for(requested_limits(own) if own.source("firewall_published") else in_force, [port]):
                 hosts.append(host)
         if hosts:
-            reason = (
-                f"`ip` does not apply to the routing mesh, so the new port {name} would open on all addresses of {list_names(hosts)}."
-            )
+            reason = f"`ip` does not apply to the routing mesh, so the new port {name} would open on all addresses of {list_names(hosts)}."
             fix = f"Limit its clients with swarm_published. To open it on purpose, add {ANY_CLIENT.format(port.published, port.protocol)}."
             yield located(where(run.site[hosts[0]].raw, "engine_daemon"), f"engine_daemon: {reason} {fix}")
 
