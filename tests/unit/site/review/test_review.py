@@ -304,7 +304,7 @@ def test_a_container_has_a_digest_and_is_listed_after_its_entry_is_deleted(plan:
     assert run_module("containers", engine, options("one")["containers"])["changed"]
     assert with_unlisted({}, entries(options("one")), ["containers"])["_unlisted"] == []
     assert with_unlisted({}, [], ["containers"])["_unlisted"] == [
-        {"kind": "container", "name": "db", "object": "db", "stack": "", "team": "", "is_ours": True}
+        {"kind": "container", "name": "db", "object": "db", "stack": "", "team": "", "is_ours": True, "owners": []}
     ]
 
 
