@@ -6,4 +6,6 @@
 #   changelog: words of its entry in the changelog
 #   plays:     the plays that must show it
 #   lines:     regular expressions for whole lines, as a failed test prints them
-[]
+- changelog: record where their entry is written
+  plays: [manual-roles, molecule-teams, roles-exclusive, roles-limit, site-limit, tag-services, entry-points-new]
+  lines: ['node\d Engine (services|containers) \S+ [<>] Labels\.io\.meshwork\.swarm\.defined-by=(inventory|(entry|stack):(file|role) \S+)']
