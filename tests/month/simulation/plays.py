@@ -62,10 +62,13 @@ class Variables:
         self._loader = DataLoader()
         self._loader.set_basedir(str(playbook.parent))
         self._inventory = InventoryManager(self._loader, [inventory])
-        self._of_inventory = functools.cache(functools.partial(VariableManager(self._loader, self._inventory).get_vars, None))
+        of_inventory = VariableManager(self._loader, self._inventory)
+        of_inventory._extra_vars = {}
+        self._of_inventory = functools.cache(functools.partial(of_inventory.get_vars, None))
         self._vars_cache: Json = {}
         self._nonpersistent_fact_cache: dict[str, Json] = {}
-        self._last = {**variables_of_command(self._loader), "playbook_dir": str(playbook.parent)}
+        self._extra_vars = variables_of_command(self._loader)
+        self._last = {"playbook_dir": str(playbook.parent)}
         self._hostvars = HostVars(self._inventory, self, self._loader)
 
     def set_facts(self, host: str, facts: Mapping[str, Any]) -> None:
@@ -84,7 +87,7 @@ class Variables:
         found |= place.vars
         found |= self._nonpersistent_fact_cache.get(host.name, {}) if host else {}
         found |= place.parameters
-        found |= self._last
+        found |= self._extra_vars | self._last
         found |= place.roles[-1].magic if place.roles else {}
         if play and host:
             left = [name for name in play.hosts if name not in play.removed]
