@@ -34,7 +34,7 @@ from .limits import kept_limits, named_ports, without
 from .published_ports import DockerRules, open_to_all
 from .read_backend import Active, choose, previous_backends, read_active, why_chosen
 from .read_blocked import read_blocked
-from .read_losses import CHECK_SECONDS, GUARD_SECONDS, follows_firewalld, loss_message, read_losses
+from .read_losses import GUARD_SECONDS, follows_firewalld, loss_message, read_losses
 from .read_published_ports import read_docker_rules
 from .read_stale_targets import removal_step
 from .rules import guard
@@ -177,7 +177,7 @@ class FirewallWork(Reconciliation[Observed]):
         if installed.outdated or not installed.running:
             return ()
         with guard_at_work():
-            return tuple(look_until(lambda: read_closed(self._host), lambda closed: not closed, CHECK_SECONDS))
+            return tuple(look_until(lambda: read_closed(self._host), lambda closed: not closed, GUARD_SECONDS))
 
     def plan(self, found: Observed) -> Plan[Observed]:
         """Plan the steps from the current to the requested rules."""

@@ -21,8 +21,6 @@ RELOAD_SECONDS = 20.0
 """firewalld reports a reload to Docker, which then restores its rules one by one."""
 SETTLE_SECONDS = 3.0
 """Docker completes a change of its own rules within this time."""
-CHECK_SECONDS = 8.0
-"""The guard completes its next check within this time."""
 GUARD_SECONDS = 15.0
 """The guard restores them within this time, also on an overloaded host."""
 
