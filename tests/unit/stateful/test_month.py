@@ -16,9 +16,10 @@ TESTS = Path(__file__).resolve().parents[2]
 
 FOUND_FAULTS = "108 119 128 134 137 258 359 378 1000 1005 1013 1015 1019 1027 1032 1063"
 """These seeds found faults that the first 90 miss."""
+SLOW = ("2-45", "46-90", FOUND_FAULTS, "2001-2030", "3001-3030")
 
 
-@pytest.mark.parametrize("seeds", ["1-3", *(pytest.param(seeds, marks=pytest.mark.slow) for seeds in ("4-45", "46-90", FOUND_FAULTS))])
+@pytest.mark.parametrize("seeds", ["1 2000 3000", *(pytest.param(seeds, marks=pytest.mark.slow) for seeds in SLOW)])
 def test_each_month_keeps_the_six_rules(seeds: str) -> None:
     command = [sys.executable, "-m", "month", *seeds.split()]
     done = subprocess.run(command, env={**os.environ, "PYTHONPATH": str(TESTS)}, capture_output=True, text=True, timeout=3600, check=False)
