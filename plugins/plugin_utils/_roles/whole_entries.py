@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tells the modules who owns their entries. Only an owner removes something unasked, and only what it has defined."""
+"""Gives the modules the owners of their entries. Only an owner removes something unasked, and only what it has defined."""
 
 from collections.abc import Sequence
 
