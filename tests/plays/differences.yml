@@ -8,4 +8,7 @@
 #   lines:     regular expressions for whole lines, as a failed test prints them
 - changelog: record where their entry is written
   plays: [manual-roles, molecule-teams, roles-exclusive, roles-limit, site-limit, tag-services, entry-points-new]
-  lines: ['node\d Engine (services|containers) \S+ [<>] Labels\.io\.meshwork\.swarm\.defined-by=(inventory|(entry|stack):(file|role) \S+)']
+  lines:
+    - 'node\d Engine (services|containers) \S+ [<>] Labels\.io\.meshwork\.swarm\.defined-by=(inventory|(entry|stack):(file|role) \S+)'
+    # the record of a deploy has the earlier label, for a rollback
+    - 'node1 Engine configs meshwork\.swarm\.release\.HEX\.\d (< Data=.*|> Data=.*"io\.meshwork\.swarm\.defined-by": "(inventory|stack)".*)'
