@@ -1,3 +1,4 @@
+---
 security_fixes:
   - >-
     ``remove_node`` and ``reset`` remove the timers and the credentials of backups and jobs from the host, and show that first.

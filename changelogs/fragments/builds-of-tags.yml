@@ -1,3 +1,4 @@
+---
 bugfixes:
   - >-
     ``site``, the roles and ``restart`` keep the build that a service has, also after a failed deploy. They could return one service

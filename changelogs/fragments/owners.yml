@@ -1,3 +1,4 @@
+---
 minor_changes:
   - >-
     A service, a container and a stack record where their entry is written: the inventory, a role or another file.

@@ -1,3 +1,4 @@
+---
 bugfixes:
   - services - a service with 0 replicas and a volume for each task gets no default pin, so the members of a cluster spread over the nodes.
   - services - a volume at ``/var/log`` pins its service. Only the subfolders of ``/var/log`` are exempt.

@@ -36,3 +36,6 @@ swarm_checks: []
 swarm_attachments: []
 attachments_list: []
 images_copy_from: localhost
+
+# The containers lack the users of your hosts.
+engine_users: []

@@ -100,8 +100,8 @@ class Closing:
             memory = read_memory(self._host, family)
             if memory.user.chains and USER_CHAIN not in nft.read_rules(kernel_table(family, "filter")):
                 ports.update(published_ports(memory.copy))
-        nobody = dict.fromkeys(FAMILIES, ())
-        return [Published(protocol, int(number), nobody) for number, protocol in (port.split("/") for port in sorted(ports))]
+        no_sources = dict.fromkeys(FAMILIES, ())
+        return [Published(protocol, int(number), no_sources) for number, protocol in (port.split("/") for port in sorted(ports))]
 
 
 def _chain(name: str, limits: Sequence[Published]) -> nft.Chain:
