@@ -429,8 +429,11 @@ class Judge:
             after, entry = run.after.objects.get(name), run.commit.entries.get(name)
             if not after:
                 demand(name in run.left_services, 2, "a service is gone", name)
-                has_consent = self._past[name].was_asked_for or not self._own_markers(run.before, name, run.commit)
-                demand(has_consent, 5, "a service with data is removed without a question", name)
+                past = self._past[name]
+                # only local data is lost with its service
+                is_on_share = past.applied and past.applied.is_on_share
+                has_consent = past.was_asked_for or not self._own_markers(run.before, name, run.commit)
+                demand(has_consent or is_on_share, 5, "a service with data is removed without a question", name)
                 del self._past[name]
                 continue
             if entry and run.step.what != "rollback":
