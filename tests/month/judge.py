@@ -318,7 +318,8 @@ class Judge:
         pasts = [(entry, self._past[entry.name]) for entry in run.entries]
         if run.lacks_variable or any(self._past[entry.name].owners != {entry.owner} and run.lost_lines(entry) for entry in run.entries):
             return False
-        if not pasts or any((past.is_touched and not entry.is_on_share) or not past.working for entry, past in pasts):
+        touched = [entry for entry, past in pasts if past.is_touched and not self._is_only_scaled_on_share(run, entry)]
+        if touched or not pasts or not all(past.working for _entry, past in pasts):
             return False
         if run.step.what == "rollback":
             return any(not run.has_worked(entry.name) for entry, _past in pasts) and all(
@@ -332,6 +333,10 @@ class Judge:
         leaves_data = any(self._may_leave_data(run, name) for name in run.left_services)
         has_same_forms = all(_form(entry) == _form(past.working) for entry, past in pasts)
         return has_same_forms and (has_same_nodes or run.step.what != "site") and not leaves_data and not run.commit.patched
+
+    def _is_only_scaled_on_share(self, run: Run, entry: Entry) -> bool:
+        before = run.before.objects.get(entry.name)
+        return entry.is_on_share and run.step.what != "rollback" and bool(before) and before.image == entry.image
 
     def _may_leave_data(self, run: Run, name: str) -> bool:
         past = self._past[name]

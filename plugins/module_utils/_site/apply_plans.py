@@ -84,8 +84,8 @@ def _read_unlisted(kinds: Sequence[str], entries: Sequence[Json], plans: Mapping
 
 def _containers(engine: Any) -> Iterator[Json]:
     """Yield the containers that this collection created, as `read_owners` does. A host can have any others."""
-    from .._services.containers.read_owners import read_taken_over
-    from .._services.containers.whole import container_definer
+    from .._services.spec.container_owners import container_definer
+    from .._services.spec.read_container_owners import read_taken_over
 
     taken_over = read_taken_over() if engine.on_this_host else {}
     for document in engine.get("/containers/json", {"all": "true"}) or ():

@@ -8,8 +8,6 @@
   check_mode: true
   register: __engine_found
   changed_when: false
-  # the role has already judged all else
-  failed_when: __engine_found._install is not defined
 
 - name: Change the holds
   ansible.builtin.include_tasks: set_holds.yml

@@ -54,7 +54,7 @@
     __maintenance_plan: "{{ removal_plan }}"
 
 - name: Show the backups and jobs of its host
-  ansible.builtin.import_tasks: plan_timers.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/plan_timers.yml"
   vars:
     __removal_hosts: "{{ removal_plan.cleared }}"
 
@@ -92,7 +92,7 @@
       when: removal_plan.drain | length > 0
 
     - name: Remove the backups and jobs of its host
-      ansible.builtin.import_tasks: remove_timers.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/remove_timers.yml"
 
     - name: Make the host leave the swarm
       meshwork.swarm.membership:

@@ -23,6 +23,10 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request imp
 from fakes.recorded_swarm import RecordedEngine
 
 
+def _only_records(step: dict[str, Any]) -> bool:
+    return step["action"] == "record" or step["description"].startswith("record that `replicas: 0` stops")
+
+
 def host(engine: RecordedEngine, **connection: Any) -> Host:
     return Host(engine.answers["/info"]["Name"], read_documents(engine), connection)
 
@@ -62,12 +66,12 @@ class RoundTrip:
             yield module, {module: [{**entry, "exact": True} if is_exact(entry) else entry for entry in own[f"swarm_{module}"]]}
 
     def plan(self, engine: RecordedEngine) -> list[str]:
-        """The steps with their impact, the problems and the warnings. The record of the takeover changes no object."""
+        """The steps with their impact, the problems and the warnings. The records of the takeover and of a stop change no object."""
         listed = self.variables["swarm_stacks"]
         stacks = load_stacks({"stacks": listed, "_stack_owners": {stack["name"]: "inventory" for stack in listed}})
         entries = [{"name": str(n), "module": module, "options": options} for n, (module, options) in enumerate(self._entries(engine))]
         with patch.object(client, "Engine", lambda _host, _timeout: engine):
             plans = plan_modules([*entries, *stacks.entries]).values()
-        changes = [step for each in plans for step in each["steps"] if step["action"] != "record"]
+        changes = [step for each in plans for step in each["steps"] if not _only_records(step)]
         steps = [" / ".join(filter(None, (step["description"], step.get("impact")))) for step in changes]
         return [*steps, *(problem for each in plans for problem in each["problems"]), *stacks.problems]

@@ -19,7 +19,7 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (360, 1_930_000), "services": (250, 1_340_000), "_answers": (125, 620_000)}
+LIMITS = {"_deploy": (360, 1_930_000), "services": (250, 1_540_000), "_answers": (125, 620_000)}
 """The most files and bytes of each module, about a tenth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
 
 

@@ -9,8 +9,8 @@ import base64
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import own_labels
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import whole
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers.read_owners import read_taken_over
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import container_owners
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_container_owners import read_taken_over
 
 from ..services.test_whole_entries import FULL, WEB, Swarm
 
@@ -51,7 +51,7 @@ def test_the_record_of_a_moved_entry(run_module):
 def test_the_owners_of_containers(tmp_path, monkeypatch):
     file = tmp_path / "container-owners.json"
     file.write_text('{"containers": {"web": {"defined_by": "entry:role blog", "id": "c1"}}, "format_version": 1}')
-    monkeypatch.setattr(whole, "OWNERS_FILE", str(file))
+    monkeypatch.setattr(container_owners, "OWNERS_FILE", str(file))
     labels = {"io.meshwork.swarm.defined-by": "inventory"}
-    owners = [whole.container_definer("web", identity, labels, read_taken_over()).owner for identity in ("c1", "c2")]
+    owners = [container_owners.container_definer("web", identity, labels, read_taken_over()).owner for identity in ("c1", "c2")]
     assert owners == ["role blog", "inventory"]

@@ -21,7 +21,7 @@ def booleans(role: Path) -> set[str]:
 def test_each_expression_converts_its_boolean_options() -> None:
     """A module converts its options itself, if the value is only the variable."""
     names = {name for role in ROLES.iterdir() for name in booleans(role)}
-    use = re.compile(rf"(?<![\w.{{'])(?<!\{{\{{ )({'|'.join(sorted(names))})\b(?! \| bool\b|: |=| is true)")
+    use = re.compile(rf"(?<![\w.{{'])(?<!\{{\{{ )({'|'.join(sorted(names))})\b(?! \| bool\b|: |=| is true| is defined)")
     files = [file for role in ROLES.iterdir() for folder in FOLDERS for file in (role / folder).rglob("*") if file.is_file()]
     found = []
     for file in files:

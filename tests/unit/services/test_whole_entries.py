@@ -10,7 +10,8 @@ import re
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import read, whole
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import read
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import container_owners
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import OwnPlay
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.tasks import create_containers
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
@@ -78,7 +79,7 @@ def either(request, swarm):
 def recording(either, monkeypatch, tmp_path):
     """The module runs as root on the host of its Engine, where it can record the owners of containers."""
     if either.kind == "containers":
-        monkeypatch.setattr(whole, "OWNERS_FILE", str(tmp_path / "owners.json"))
+        monkeypatch.setattr(container_owners, "OWNERS_FILE", str(tmp_path / "owners.json"))
         monkeypatch.setattr(read, "_taken_over", lambda _engine: read.read_taken_over())
     return either
 

@@ -34,6 +34,8 @@ FIXES = {
     "Set `swarm_gwbridge` with a free subnet": "swarm_gwbridge: {subnet: 172.31.240.0/22}",
     "in `swarm_gwbridge` of this host": "swarm_gwbridge: {mtu: 1280}",
     "set `iptables: null` there": "engine_daemon: {iptables: null}",
+    "set `ip: null` in engine_daemon": "engine_daemon: {ip: null}",
+    "of the service to `host_sysctls`": "host_sysctls: {vm.max_map_count: 262144}",
     "Set `live-restore: false` in engine_daemon": "engine_daemon: {live-restore: false}",
     "`dns` in engine_daemon": "engine_daemon: {dns: [192.0.2.53]}",
     "`insecure-registries` in `engine_daemon`": "engine_daemon: {insecure-registries: ['127.0.0.1:5000']}",

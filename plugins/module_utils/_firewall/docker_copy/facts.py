@@ -133,7 +133,9 @@ class Judge:
         if owner not in self._facts.bindings:
             return Verdict.UNKNOWN
         binding = self._published.get((owner, subject.protocol, subject.private, subject.host, subject.public))
-        if not binding or subject.address in self._idle:
+        # from 29.0, Docker also opens the ports at the address in each routed network
+        is_idle = subject.address in self._idle and "routed" not in bridge.options
+        if not binding or is_idle:
             return Verdict.UNLISTED
         # Docker closes the socket of a port before it deletes its rules, and still lists the container for a moment
         return Verdict.WANTED if self._is_bound(binding) else Verdict.UNKNOWN

@@ -23,10 +23,10 @@ from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_containers import without_automatic_addresses
 from ..._networks.definitions.read_overlays import container_name
 from ..images.read import read_images
+from ..spec.read_container_owners import read_taken_over
 from . import boot
 from .plan import Containers, is_running
 from .ports import Binding
-from .read_owners import read_taken_over
 from .spec import read_container
 
 SOCKETS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}

@@ -2,10 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Containers that an entry defines as a whole.
-
-A new container has its owner in a label. Docker cannot change a label, so a file on the host has the owners of the other containers.
-"""
+"""Containers that an entry defines as a whole."""
 
 from __future__ import annotations
 
@@ -19,26 +16,17 @@ from ..._base.core.plan import Problem, Step
 from ..._base.core.records import Entry
 from ..._base.core.table import Document, Json, differences, merged, read
 from ..._base.core.wording import list_names
+from ..spec import container_owners
 from ..spec.takeover import DEFINED_BY, Definer, shortened, takeover_problems
 from .model import CONTAINER
 from .spec import NEW, comparable_values
 
-OWNERS_FILE = "/var/lib/meshwork-swarm/container-owners.json"
-FORMAT = "container-owners"
 OF_ENTRIES: Mapping[str, Json] = {"mounts": {"read_only": False}, "networks": {"aliases": ()}}
 """The defaults inside of lists. Docker fills in other options, such as the address, so these stay as they are."""
 
 
-def container_definer(name: str, identity: str, labels: Document | None, taken_over: Document | None) -> Definer:
-    """Return who has defined a container. `taken_over` is from the file, and has the `id` and `defined_by` for each name."""
-    record = (taken_over or {}).get(name, {})
-    if record.get("id") == identity:
-        return Definer.parse(record["defined_by"])
-    return Definer.parse((labels or {}).get(DEFINED_BY))
-
-
 def _earlier(container: Item, taken_over: Document | None) -> Definer:
-    return container_definer(container.name, container.id, container.document["Config"].get("Labels"), taken_over)
+    return container_owners.container_definer(container.name, container.id, container.document["Config"].get("Labels"), taken_over)
 
 
 @dataclass(frozen=True)
@@ -84,9 +72,10 @@ class Whole:
         if not new or taken_over is None:
             return [], taken_over
         records = {**taken_over, **new}
-        write = Commands((WriteFile(OWNERS_FILE, write_json(FORMAT, {"containers": records})),))
+        path = container_owners.OWNERS_FILE
+        write = Commands((WriteFile(path, write_json(container_owners.FORMAT, {"containers": records})),))
         subject = f"container{'s' if len(new) > 1 else ''} {list_names(sorted(new))}"
-        return [Step("record", OWNERS_FILE, f"take over {subject} without a change", write)], records
+        return [Step("record", path, f"take over {subject} without a change", write)], records
 
     def _all_options(self, entry: Item, old: Item) -> Json:
         defaults = read(CONTAINER, NEW)

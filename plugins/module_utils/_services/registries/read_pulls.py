@@ -187,7 +187,8 @@ class PullTests:
 
         The services that are `returning` to an earlier release may try the image that its ended tasks can have left.
         """
-        self.answers((pull.image for pull in pulls if pull.starts_tasks and not self.is_known(pull.image)), PULL_SECONDS)
+        unasked = [pull.image for pull in pulls if pull.starts_tasks and pull.image not in self._answers]
+        self.answers((image for image in unasked if not self.is_known(image)), PULL_SECONDS)
         self.answers(pull.image for pull in pulls)
         problems: dict[str, Problem] = {}
         warnings: dict[str, str] = {}

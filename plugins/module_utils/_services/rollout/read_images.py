@@ -152,6 +152,9 @@ class Images:
         problems, warnings = self._test_pulls(requested, plan, returning)
         problems += self._uncopied_builds(requested, plan)
         releases = {item.name: stack_of(item.document) or f"service {item.name}" for item in plan.after.items}
+        if problems:
+            # a doubt about the same registry would repeat them
+            return replace(plan, problems=tuple(problems), warnings=(*plan.warnings, *warnings))
         faults = []
         for user, choice in self._choices.items():
             if not choice.doubt:

@@ -79,7 +79,12 @@ def configure_engine(run: Run) -> Json:
     return options
 
 
-@module_task(only_reads=True)
+def after_holds(_run: Run, result: Json) -> Json:
+    """Fail only if the module could not read the packages. The role has already judged all else."""
+    return {**result, "failed": "_install" not in result}
+
+
+@module_task(after=after_holds, only_reads=True)
 def read_holds(run: Run) -> Json:
     """Return the options of daemon_config for a task in check mode, after the packages have changed."""
     return {"_role": run.own.options("engine", *VARIABLES), "_installed": "up_to_date", "swarm": False}

@@ -341,4 +341,5 @@ def test_services_reads_only_the_lists_that_it_needs(run_module: Runner) -> None
     paths.clear()
     published = {"name": "web", "publish": [{"target_port": 80, "published_port": 8080}]}
     assert run_module("services", engine, {"services": [published], "wait": False}, check=True)["changed"]
-    assert paths == ["/info", "/services", "/networks", "/nodes", "/tasks", "/configs", "/tasks"], "also the addresses of the routing mesh"
+    assert paths[:7] == ["/info", "/services", "/networks", "/nodes", "/tasks", "/configs", "/tasks"], "the addresses of the routing mesh"
+    assert paths[7:] == ["/tasks", "/images/nginx:1.27/json"], "whether the new tasks must wait for a slow registry"

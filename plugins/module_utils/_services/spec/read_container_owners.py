@@ -10,13 +10,13 @@ from ..._base.core.errors import SwarmError
 from ..._base.core.formats import read_json
 from ..._base.core.table import Json
 from ..._base.system.host import Host
-from . import whole
+from . import container_owners
 
 
 def read_taken_over() -> Json:
     """Return the records by the names of the containers. Raises SwarmError."""
-    path = whole.OWNERS_FILE
+    path = container_owners.OWNERS_FILE
     try:
-        return dict(read_json(whole.FORMAT, Host().read(path) or "{}", path).get("containers", {}))
+        return dict(read_json(container_owners.FORMAT, Host().read(path) or "{}", path).get("containers", {}))
     except ValueError:
         raise SwarmError(f"{path}: this file is not valid. Remove it, and the next run writes it again.") from None
