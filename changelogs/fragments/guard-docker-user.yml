@@ -1,5 +1,6 @@
 ---
 bugfixes:
+  - firewall - after a flush, the guard keeps the rule for a port in a routed network, if its container also has a network with NAT.
   - >-
     firewall - after a flush, the guard restores ``DOCKER-USER`` and the chains that it jumps to, before any published port. If it cannot load them,
     the published ports of this node stay closed, and the journal and ``site`` show the rule.

@@ -224,6 +224,17 @@ def test_a_drain_of_the_inventory_needs_consent_to_stop_a_service(swarm):
     assert not swarm.drain(check=True)["failed"]
 
 
+def test_the_first_advice_for_a_folder_that_stops_a_drain_is_to_mount_it_read_only(swarm):
+    folder = {"type": "bind", "source": "/srv/settings", "target": "/etc/cache"}
+    assert not swarm.run(CACHE | {"mounts": [folder]})["failed"] and not swarm.run(CACHE | {"mounts": [folder]})["failed"]
+
+    refusal = swarm.drain(_site={"keeps_services": True})["msg"]
+
+    assert refusal.startswith("service cache:") and refusal.index("`:ro`") < refusal.index("swarm_allow_interruption")
+    assert not swarm.run(CACHE | {"mounts": [folder | {"read_only": True}]})["failed"]
+    assert not swarm.drain(check=True, _site={"keeps_services": True})["failed"]
+
+
 @pytest.mark.parametrize(
     ("entry", "options"), [(CACHE | {"labels": {"meshwork.swarm.disposable": "cache"}}, {}), (CACHE, {"accept_data_loss": ["cache"]})]
 )

@@ -38,6 +38,13 @@ def test_a_share_counts_as_the_label_shared(swarm, monkeypatch, entry):
     assert (swarm.deploy(entry | START_FIRST | NEW_ENV | {"replicas": 3}), pin(swarm)) == ("silent", "")
 
 
+def test_a_second_server_of_a_database_gets_no_advice_that_is_refused(swarm):
+    assert swarm.deploy(FREE_DB) == "silent"
+    outcome = scale(swarm, 2)
+    assert_refused(outcome, "Run one replica")
+    assert "`pinned: true`" not in outcome
+
+
 def test_a_share_takes_only_one_database_server(swarm):
     assert swarm.deploy(FREE_DB | mount("db", **NFS)) == "silent"
     assert_refused(scale(swarm, 2), "several database servers")

@@ -16,7 +16,9 @@ from ..._base.core.table import Document
 from ..._cluster.membership.model import instant
 from ..._cluster.nodes.model import Nodes, hostname, node_name, ready
 from ..._cluster.nodes.plan import UpdateNode
-from ..._services.spec.auto_pin import pin_of
+from ..._services.local_data.database_mounts import possible_settings
+from ..._services.local_data.risks import read_only_first
+from ..._services.spec.auto_pin import has_auto_pin, pin_of
 from ..._services.spec.local_data import DISPOSABLE_LABEL
 from ..._services.spec.room import Scheduler
 from ..._services.spec.traefik import traefik_gap
@@ -143,6 +145,8 @@ def stopped_services(nodes: Sequence[Item], services: Sequence[Service], away: A
                 f". To keep it running, move its data first with the playbook move_volume. If it may lose this data, "
                 f"name the mount in its label {DISPOSABLE_LABEL}, and deploy that before the drain"
             )
+        if has_auto_pin(service.spec):
+            fix = read_only_first(possible_settings(service.spec), fix)
         yield Problem(f"service {service.name}", f"the drain of {hosts} stops it, because {reason}", fix)
 
 

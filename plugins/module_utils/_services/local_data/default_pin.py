@@ -79,6 +79,9 @@ class DefaultPins(Homes):
         if has_data_there:
             reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
             fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
+            if database_mounts(service.spec):
+                # several servers on one database are refused, also with a pin
+                fix = "Run one replica"
             settings = possible_settings(service.spec)
             if max(service.replicas_before, service.earlier_replicas) <= 1:
                 self.problems.append(Problem(service.item.where, reason, read_only_first(settings, fix)))
