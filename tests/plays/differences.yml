@@ -7,7 +7,7 @@
 #   plays:     the plays that must show it
 #   lines:     regular expressions for whole lines, as a failed test prints them
 - changelog: record where their entry is written
-  plays: [manual-roles, molecule-teams, roles-exclusive, roles-limit, site-exclusive, entry-points-new]
+  plays: [manual-readme, manual-roles, molecule-teams, roles-exclusive, roles-limit, site-exclusive, entry-points-new]
   lines:
     - 'node\d Engine (services|containers) \S+ [<>] Labels\.io\.meshwork\.swarm\.defined-by=(inventory|(entry|stack):(file|role) \S+)'
     # the record of a deploy has the earlier label, for a rollback
