@@ -71,6 +71,8 @@ def test_each_number_of_replicas_in_each_state(swarm, state, replicas, expected,
     run = (entry if way == "deploy" else {"name": "db"}) | {"replicas": replicas}
     if expected == AS_NEW:
         expected = "each of its 3 tasks on another node"
+    if expected == TOGETHER and kind == "database":
+        expected = "is pinned by default. Run one replica"
     outcome = swarm.deploy(run)
     if isinstance(expected, str):
         assert outcome.startswith("refused") and expected in outcome, outcome
