@@ -155,24 +155,32 @@ class Ansible:
         With `interrupt_at`, the run gets SIGINT when its output contains this text. A task with this heading does not start.
         With `kill_when`, ansible-playbook gets SIGKILL when the function returns true, but its child processes do not.
         """
-        command = ["ansible-playbook", "-i", self._inventory, *self._as_inventory(arguments), f"playbooks/{name}", *arguments]
+        command = ["ansible-playbook", "-i", self._inventory, f"playbooks/{name}", *self._with_entries_in_inventory(arguments)]
         return self._run(command, {"LAB_MANAGERS": str(managers)}, interrupt_at, timeout, kill_when=kill_when)
 
-    def _as_inventory(self, arguments: Sequence[str]) -> list[str]:
-        """Stories change the entries of the lab with `-e`. Only those of an inventory remove settings, so a second one repeats them."""
-        given: dict[str, Any] = {}
-        for word in arguments:
-            text = Path(word[1:]).read_text() if word.startswith("@") and word.endswith(".json") else word
-            if text.startswith('{"'):
-                given.update(json.loads(text))
-        entries = {name: given[name] for name in ("swarm_services", "swarm_containers", "swarm_stacks") if name in given}
-        if not entries or self._inventory != "inventories/lab":
-            return []
+    def _with_entries_in_inventory(self, arguments: Sequence[str]) -> list[str]:
+        """Stories change the entries of the lab with `-e`. Such entries have no owner, so they move to a second inventory."""
+        if self._inventory != "inventories/lab":
+            return list(arguments)
         folder = self._logs / "inventories" / str(self._count)
         (folder / "group_vars").mkdir(parents=True, exist_ok=True)
+        words = list(arguments)
+        entries: dict[str, Any] = {}
+        for position, word in enumerate(arguments):
+            text = Path(word[1:]).read_text() if word.startswith("@") and word.endswith(".json") else word
+            given = json.loads(text) if text.startswith('{"') else {}
+            moved = {name: given.pop(name) for name in ("swarm_services", "swarm_containers", "swarm_stacks") if name in given}
+            if not moved:
+                continue
+            entries |= moved
+            rest = folder / f"extra-{position}.json"
+            rest.write_text(json.dumps(given))
+            words[position] = f"@{rest}"
+        if not entries:
+            return words
         (folder / "hosts.json").write_text('{"swarm": {"hosts": {}}}')
         (folder / "group_vars" / "swarm.json").write_text(json.dumps(entries))
-        return ["-i", str(folder / "hosts.json")]
+        return ["-i", str(folder / "hosts.json"), *words]
 
     def module(
         self,
