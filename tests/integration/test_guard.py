@@ -258,9 +258,9 @@ def worker_reaches_manager(machines: Machines) -> bool:
     return bool(machines.shell(machines.workers[0], f"nc -z -w 4 {machines.addresses[machines.manager]} 2377 && echo yes", check=False))
 
 
-def await_journal(machines: Machines, node: str, text: str) -> str:
-    """Wait for a line of the guard, and return it."""
-    read = f"journalctl --unit {GUARD} --output cat"
+def await_journal(machines: Machines, node: str, text: str, since: str = "0") -> str:
+    """Wait for a line of the guard, and return it. `since` is in seconds since the epoch."""
+    read = f"journalctl --unit {GUARD} --output cat --since @{since}"
     journal = eventually(lambda: machines.shell(node, read), lambda lines: text in lines, 60, f"the line '{text}'")
     return next(line for line in journal.splitlines() if text in line)
 
@@ -400,9 +400,11 @@ def test_a_deploy_limits_a_port_before_it_opens(machines: Machines, ansible: Ans
 
 def test_the_mark_of_a_script_causes_no_lasting_cleartext(machines: Machines, tmp_path: Path, figures: list[str]) -> None:
     subnet = f"{machines.addresses[machines.manager]}/24"
+    # earlier flushes have left the same line
+    began = machines.everywhere("date +%s")
     on_all_nodes(machines, MARKING_SCRIPT.format(subnet=subnet))
     for node in machines.nodes:
-        await_journal(machines, node, "network back: restored the rule of Docker that encrypts")
+        await_journal(machines, node, "network back: restored the rule of Docker that encrypts", began[node].strip())
     on_all_nodes(machines, f"iptables -w -t mangle -A OUTPUT -d {subnet} -j MARK --set-mark 3")
     for node in machines.nodes:
         await_journal(machines, node, "network back: new position for the rule of Docker that encrypts")
