@@ -174,12 +174,14 @@ class Judge:
         self._kept_tags: set[str] = set()
         """The values that `keep_env` can have while the inventory has the `_written_tag`."""
         self._secret = ""
+        self._has_build_by_hand = False
 
     def event(self, step: Step, seen: Seen) -> None:
         """Note what an event has left. What the docker CLI has done to data is not the fault of a run."""
         if step.what.startswith("cli-"):
             self._past[step.name].is_touched = True
             self._past[step.name].markers.clear()
+            self._has_build_by_hand |= step.what == "cli-image" and Entry(step.name).in_stack
             self._kept_tags |= {step.value} if step.what == "cli-image" and Entry(step.name).in_stack else set()
         if step.what == "days":
             for name in (name for name, found in seen.objects.items() if found.works):
@@ -204,7 +206,8 @@ class Judge:
     def passed(self, run: Run) -> None:
         for entry in run.entries:
             self._is_as_asked(run, entry, 1)
-        if run.step.what in DEPLOYS:
+        # site and the roles keep the build that the docker CLI has given one service
+        if run.step.what in FOLLOWS_TAGS or (run.step.what in DEPLOYS and not self._has_build_by_hand):
             _one_build_for_each_tag(run)
         for name in run.left_services:
             demand(name not in run.after.objects, 1, "a deleted service of the stack stays", name)
