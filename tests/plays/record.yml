@@ -1,5 +1,5 @@
 # yamllint disable-file
-# What the plays did with commit 0105b9ed. `make record-plays` writes this file; never edit it.
+# What the plays did with commit 44b82f7f. `make record-plays` writes this file; never edit it.
 ---
 site-new:
   node1 /etc/docker/daemon.json: &id001 [mode=600, '{', '"log-opts": {', '"max-size": "20m",', '"max-file": "5"', '},', '"max-concurrent-downloads": 4', '}']
@@ -762,7 +762,7 @@ tag-host:
   run: [exit code 0, node1 changed]
 tag-images:
   node1 Engine images: [CREATE, query.fromImage=web, query.tag=2, CREATE, query.fromImage=api, query.tag=2]
-  node2 Engine images: [CREATE, query.fromImage=api, query.tag=2, CREATE, query.fromImage=web, query.tag=2]
+  node2 Engine images: [CREATE, query.fromImage=web, query.tag=2, CREATE, query.fromImage=api, query.tag=2]
   run: [exit code 0, node1 changed, node2 changed]
 tag-ingress:
   node1 Engine networks ID: [REMOVE]
@@ -2745,7 +2745,7 @@ manual-readme:
   run: [exit code 0, node1 changed]
 manual-roles:
   node1 Engine configs meshwork.swarm.release.HEX.1: *id058
-  node1 Engine images: [CREATE, query.fromImage=api, query.tag=1.4, CREATE, query.fromImage=nginx, query.tag=1.27]
+  node1 Engine images: [CREATE, query.fromImage=nginx, query.tag=1.27, CREATE, query.fromImage=api, query.tag=1.4]
   node1 Engine networks ID: [REMOVE]
   node1 Engine networks back: *id061
   node1 Engine networks ingress: &id092
