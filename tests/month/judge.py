@@ -252,6 +252,9 @@ class Judge:
         is_deploy = run.step.what in DEPLOYS
         for entry in run.entries:
             past, found = self._past[entry.name], run.after.objects.get(entry.name)
+            # a refusal records no owner, but a run that fails without another change can
+            if found and is_deploy and not run.lost_lines(entry) & found.env:
+                past.owners = {entry.owner} | (past.owners if run.ended.code else set())
             if not found or not (run.ended.code == 0 or run.has_changed(entry.name)):
                 continue
             if run.has_changed(entry.name) and is_deploy and _form(entry) != _form(past.working):
@@ -262,7 +265,6 @@ class Judge:
                 past.is_touched = False
             if is_deploy:
                 past.applied = entry
-                past.owners = {entry.owner} | (past.owners if run.ended.code else set())
                 past.working = entry if found.works else past.working
                 past.passed = entry if run.ended.code == 0 else past.passed
                 self._secret = run.commit.secret if entry.has_secret else self._secret
@@ -477,7 +479,7 @@ class Judge:
         new = [process for process in found.processes if not before or process.identity not in before.identities]
         # a flaw that the docker CLI has made stops no deploy, but site must not pass with it
         judged = [] if past.is_touched and before and before.replicas > 1 else new
-        if run.step.what == "site" and run.ended.code == 0 and entry:
+        if run.step.what == "site" and run.ended.code == 0 and entry in run.entries:
             judged = found.processes
         rule, kind = (5, "an old consent has accepted a new loss") if earlier else (1, "a task does not see its data")
         for process in judged:
