@@ -43,6 +43,10 @@ class Case:
         is_known = what == self.attempt.step.what or step in self.attempt.before
         return self.attempt if is_known else replace(self.attempt, before=(*self.attempt.before, step))
 
+    def after_deploy(self, what: str, name: str) -> Attempt:
+        """An entry outside the inventory needs a digest, which no commit of a month has."""
+        return self.attempt if self.attempt.commit.place_of(self.name) else self.after(what, name)
+
     def in_shell_of_pipeline(self) -> Attempt:
         return replace(self.attempt, step=replace(self.attempt.step, exports=True))
 
@@ -103,7 +107,7 @@ ADVICE = (
     Advice(r"Use another volume", lambda case: case.changed(mounts={DATABASE_FOLDER: f"{case.name}-own"})),
     Advice(r"Give the volume a name", Case.with_named_volumes),
     Advice(r"run `docker service rm (\w+)`", lambda case, name: case.after("cli-remove", name)),
-    Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after),
+    Advice(r"newest build of its tag, run `ansible-playbook [^`]*swarm\.(?:stack|service) -e (stack|service)=(\w+)", Case.after_deploy),
     Advice(r"set `pinned(?:: true)?`", lambda case: case.with_option("pinned", True), accepts=True),
     Advice(r"set `prune: true`", lambda case: case.with_stack_option("prune", True), accepts=True),
     Advice(r"(\w+_allow_interruption)", lambda case, name: replace(case.attempt, extra=(f"{name}=true",)), accepts=True),

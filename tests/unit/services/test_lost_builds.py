@@ -4,6 +4,7 @@
 
 """A build that its registry has deleted stops no task."""
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -80,6 +81,13 @@ def test_new_tasks_are_refused_and_the_advised_deploy_gets_through(notes: Notes,
     assert not WAYS[way](notes)["failed"]
 
 
+def test_an_entry_that_no_playbook_of_ours_has_gets_through_with_the_advised_digest(notes: Notes) -> None:
+    notes.clean_up()
+    (image,) = re.findall(r"in a play or a role, write `image: (\S+)`", WAYS["update"](notes)["msg"])
+    assert not notes.deploy(image=image, env={"VERSION": "3"})["failed"]
+    assert notes.image() == image != notes.first
+
+
 @pytest.mark.parametrize("way", ["update", "scale", "restart", "secret"])
 @pytest.mark.parametrize("case", ["only the tag has moved", "the registry is down", "no other node takes tasks"])
 def test_a_build_that_is_not_known_to_be_missing_is_no_obstacle(notes: Notes, way: str, case: str) -> None:
@@ -138,7 +146,7 @@ def test_the_refusal_of_a_rollback_first_names_a_way_to_the_earlier_build(notes:
     notes.clean_up()
     notes.deploy(follows=True)
     message = run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["msg"]
-    assert message.index("set the availability of node2") < message.index(DEPLOY) and "newest build" not in message
+    assert message.index("set the availability of node2") < message.index("set another `image`") and "newest build" not in message
     notes.set_nodes("pause", "node2", "node3")
     assert not run_on_running(notes.run, notes.engine, "rollback", "service", "notes")["failed"]
     assert notes.image() == notes.first

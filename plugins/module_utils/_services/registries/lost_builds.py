@@ -41,14 +41,16 @@ class LostBuild:
         reason = f"the registry {loss}, and no task runs it on {nodes}, so new tasks can fail there"
         stack = stack_of(service)
         command = f"stack -e stack={stack}" if stack else f"service -e service={service['Spec']['Name']}"
-        deploy = f"run `ansible-playbook meshwork.swarm.{command}`"
+        digest = f"write `image: {self.image.with_digest(self.newest)}` and deploy it"
         if is_return or not self.newest:
             mend = "Allow this build in the registry" if self.blocked else "Push this build again"
-            fixes = [f"{mend}, or set another `image` and {deploy}"]
+            fixes = [f"{mend}, or set another `image` and deploy it"]
         elif needs_digest:
-            fixes = [f"To deploy the newest build, write `image: {self.image.with_digest(self.newest)}` and {deploy}"]
+            fixes = [f"To deploy the newest build, {digest}"]
         else:
-            fixes = [f"To deploy the newest build of its tag, {deploy}"]
+            # the playbook has only the entries of the inventory
+            deploy = f"run `ansible-playbook meshwork.swarm.{command}`"
+            fixes = [f"To deploy the newest build of its tag, {deploy}. If the entry is in a play or a role, {digest}"]
         if self.having:
             pause = f"To start this build only on {list_names(self.having)}, set the availability of {nodes} to pause"
             fixes.insert(0 if is_return else 1, pause)
