@@ -47,7 +47,7 @@ export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 # Each lab has its own SSH control sockets, since different labs use the same addresses.
 export ANSIBLE_SSH_CONTROL_PATH_DIR = $(HOME)/.ansible/cp/$(LAB_NAME)
 
-DAILY := demo test test-quick format generate lab-up lab-down check
+DAILY := demo test lint unit format generate lab-up lab-down check
 describe = for target in $(1); do printf '  make %-16s %s\n' $$target "$$(sed -n "s/^$$target:.*\#\# //p" Makefile)"; done
 
 .PHONY: help
@@ -70,10 +70,7 @@ system: python ## install missing Debian packages of requirements/debian.txt
 	@tests/bin/debian-packages.sh
 
 .PHONY: venv
-venv: $(DEVELOPMENT) $(LINK) ## create the virtual environment .venv, and the link for the collection
-
-.PHONY: controller
-controller: $(CONTROLLER) $(LINK) ## as venv, but only with the requirements of the playbooks
+venv: $(if $(CONTROLLER_ONLY),$(CONTROLLER),$(DEVELOPMENT)) $(LINK) ## create the virtual environment .venv; with CONTROLLER_ONLY=1, only for the playbooks
 
 # uv needs a tenth of the CPU time of pip, but does not read the configuration of pip. If it fails, use pip.
 install = .venv/bin/uv pip install --quiet --python .venv/bin/python -r $(1) || \
@@ -107,13 +104,9 @@ $(LINK):
 # --- without a lab -----------------------------------------------------------------------------
 
 .PHONY: lint
-lint: venv ## run ruff, mypy, vulture, shellcheck, yamllint and ansible-lint, and check the changelog and the documentation
-	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
-	@tests/bin/lint.sh
-
-.PHONY: lint-quick
-lint-quick: venv ## run ruff and mypy only
-	@tests/bin/lint.sh --quick
+lint: venv ## run all linters, and check the changelog and the documentation; with QUICK=1, only ruff and mypy
+	@$(if $(QUICK),,hash git shellcheck 2>/dev/null || tests/bin/debian-packages.sh git shellcheck)
+	@tests/bin/lint.sh $(if $(QUICK),--quick)
 
 .PHONY: format
 format: venv ## fix style, imports and old syntax with ruff
@@ -127,57 +120,42 @@ generate: venv ## write all generated files again; read the differences before y
 	@pytest -q --write-plans tests/unit/site/model/test_schema.py::test_the_schema_is_up_to_date \
 	    tests/unit/plans/test_cases.py tests/unit/operations/swarm/test_compare_hosts.py
 
-.PHONY: sanity
-sanity: venv ## run ansible-test sanity on the files that the collection ships
-	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
-	@.venv/bin/python tests/bin/sanity.py
-
 .PHONY: unit
-unit: venv ## run the pure and the simulated tests, and a few tests of playbooks
+unit: venv ## run the pure and the simulated tests; with SLOW=1, the tests of playbooks, the complete sweeps, and those with real programs
+ifdef SLOW
+	@hash restic haproxy psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic haproxy postgresql mariadb-server-core mariadb-client
+	@pytest $(IN_PARALLEL) --dist worksteal tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
+else
 	@hash restic 2>/dev/null || tests/bin/debian-packages.sh restic
-	@# Includes the contract tests with a simulated Engine. `make integration` also runs them with a real one.
+	@# Includes the contract tests with a simulated Engine. `make test-release` also runs them with a real one.
 	@# The tests of such a file share one Engine, so each file stays in one process. The slow files come first, so that no core idles at the end.
 	@pytest $(IN_PARALLEL) --dist loadfile --no-loadscope-reorder tests/plays tests/integration/contract tests/unit \
 	    -m "not lab and not slow and (daily or not playbook)" --junitxml=$(RESULTS)/unit.xml
-
-.PHONY: unit-playbooks
-unit-playbooks: venv ## run the other tests of playbooks and roles, the complete sweeps, and the tests with real restic and databases
-	@hash restic haproxy psql mariadb 2>/dev/null || tests/bin/debian-packages.sh restic haproxy postgresql mariadb-server-core mariadb-client
-	@pytest $(IN_PARALLEL) --dist worksteal tests/unit -m "slow or (playbook and not daily)" --junitxml=$(RESULTS)/unit-playbooks.xml
+endif
 
 .PHONY: plays
-plays: venv ## run the plays of tests/plays on simulated hosts, and compare what they do with the last release
+plays: venv ## compare what the plays of tests/plays do with the last release; RECORD=1 records a new release in HEAD, or only PLAYS
 	@hash nft iptables-nft ipset restic 2>/dev/null || tests/bin/debian-packages.sh nftables iptables ipset restic
-	@pytest $(IN_PARALLEL) --dist worksteal tests/plays --junitxml=$(RESULTS)/plays.xml
-
-.PHONY: record-plays
-record-plays: venv ## record what the plays do with the new release in HEAD, or what PLAYS do with the last one
+ifdef RECORD
 	@PYTHONPATH=tests:.build/collections python -m plays.record $(if $(COMMIT),--commit $(COMMIT)) $(PLAYS)
-
-.PHONY: properties
-properties: venv ## run the property tests with new random examples; add each counterexample to its test as @example(...)
-	@pytest tests/unit -m hypothesis --hypothesis-profile random
-
-.PHONY: browser
-browser: venv ## test the page of the playbook report in headless Chromium; the screenshots are in .build/browser/
-	@command -v chromium >/dev/null || tests/bin/debian-packages.sh chromium
-	@pytest tests/browser --junitxml=$(RESULTS)/browser.xml
-
-.PHONY: fuzz
-fuzz: venv ## feed changed samples to our parsers for FUZZ_SECONDS (60); SEED repeats a run
-	@PYTHONPATH=tests:.build/collections python -m fuzz.parsers $(or $(FUZZ_SECONDS),60) $(SEED)
-
-.PHONY: test-quick
-test-quick: lint-quick unit ## run lint-quick and unit, before each commit
+else
+	@pytest $(IN_PARALLEL) --dist worksteal tests/plays --junitxml=$(RESULTS)/plays.xml
+endif
 
 .PHONY: check
-check: venv ## run what is too slow for test and needs no lab: lint, sanity, unit-playbooks, plays, docs and galaxy-import
-	@command -v git shellcheck >/dev/null || tests/bin/debian-packages.sh git shellcheck
-	@.venv/bin/python tests/bin/suite.py check
+check: venv ## run what is too slow for test and needs no lab, or only PARTS, such as sanity, browser, properties or fuzz
+	@hash git shellcheck chromium 2>/dev/null || tests/bin/debian-packages.sh git shellcheck chromium
+	@.venv/bin/python tests/bin/suite.py check $(PARTS)
 
 .PHONY: build
-build: venv ## build the archive of the collection in .build/
+build: venv $(if $(IMPORT),$(RELEASE_TOOLS)) ## build the archive of the collection in .build/; IMPORT=1 tests it with the importer of Ansible Galaxy
 	@ansible-galaxy collection build --force --output-path .build
+ifdef IMPORT
+	@# `make lint` runs ansible-lint.
+	@printf '[galaxy-importer]\nRUN_ANSIBLE_LINT = False\n' >.build/release/importer.cfg
+	@cd .build/release && PATH="$$PWD/venv/bin:$$PATH" GALAXY_IMPORTER_CONFIG=importer.cfg \
+	    python -m galaxy_importer.main ../meshwork-swarm-$$(sed -n 's/^version: //p' ../../galaxy.yml).tar.gz
+endif
 
 $(DOCS_TOOLS): TOOLS := requirements/docs.txt
 $(RELEASE_TOOLS): TOOLS := requirements/release.txt
@@ -188,13 +166,6 @@ $(DOCS_TOOLS) $(RELEASE_TOOLS): | $(CONTROLLER)
 	@.venv/bin/uv pip install --quiet --python $(@D)/bin/python -r $(TOOLS) || \
 	    $(@D)/bin/python -m pip install -qq --disable-pip-version-check -r $(TOOLS)
 	@touch $@
-
-.PHONY: galaxy-import
-galaxy-import: build $(RELEASE_TOOLS) ## test the archive with the importer of Ansible Galaxy
-	@# `make lint` runs ansible-lint.
-	@printf '[galaxy-importer]\nRUN_ANSIBLE_LINT = False\n' >.build/release/importer.cfg
-	@cd .build/release && PATH="$$PWD/venv/bin:$$PATH" GALAXY_IMPORTER_CONFIG=importer.cfg \
-	    python -m galaxy_importer.main ../meshwork-swarm-$$(sed -n 's/^version: //p' ../../galaxy.yml).tar.gz
 
 .PHONY: mutants
 mutants: venv $(RELEASE_TOOLS) ## plant bugs in the planners and in the code for data, rollbacks, locks and checks for MINUTES (60), and list those that no test finds
@@ -219,16 +190,6 @@ lab-kernel: python ## build a faster kernel for new labs; takes about 9 minutes,
 	@tests/bin/debian-packages.sh make gcc libc6-dev flex bison bc xz-utils patch
 	@$(LAB) kernel
 
-.PHONY: integration
-integration: venv lab-up ## run the integration tests on the lab LAB_NAME, without firewall-matrix
-	@pytest tests/integration -m "not matrix" --junitxml=$(RESULTS)/integration.xml
-
-.PHONY: firewall-matrix
-firewall-matrix: venv lab-down lab-up ## run the firewall tests with every backend on a new lab with NODES (3) nodes, and print a table
-	@tests/bin/debian-packages.sh firewalld dbus-daemon iptables
-	@mkdir -p $(RESULTS)
-	@.venv/bin/python tests/bin/firewall_matrix.py $(NODES) $(RESULTS)
-
 .PHONY: fault-matrix
 fault-matrix: venv lab-up ## inject FAULTS (all of tests/faults/faults.yml) on the lab LAB_NAME, and check the playbooks doctor and mend
 	@.venv/bin/python tests/bin/fault_matrix.py $(FAULTS)
@@ -237,11 +198,6 @@ fault-matrix: venv lab-up ## inject FAULTS (all of tests/faults/faults.yml) on t
 soak: venv system ## run STEPS (10) random operations of SEED on an application with a database, on a new lab; FROM continues with a step
 	@PYTHONPATH=tests:tests/integration LAB_NAME=$(SOAK_LAB) python -m soak $(if $(SEED),--seed $(SEED)) $(if $(STEPS),--steps '$(STEPS)') $(if $(FROM),--from $(FROM))
 	@$(LAB) --name $(SOAK_LAB) down
-
-.PHONY: migrate-proof
-migrate-proof: venv lab-up ## recreate networks while services send requests; ends with "requests N failed M"
-	@failed=0; pytest tests/integration/test_network_replacement.py --junitxml=$(RESULTS)/migrate-proof.xml || failed=$$?; \
-	    awk '{ requests += $$1; failed += $$2 } END { print "requests", requests + 0, "failed", failed + 0 }' $(RESULTS)/migrate-proof.txt; exit $$failed
 
 # The integration tests use the cluster of the scenario default. The others need a new lab of their size.
 KEEPS_LAB = $(filter default,$(SCENARIO))
@@ -256,25 +212,15 @@ molecule: venv system $(if $(KEEPS_LAB),lab-up) ## run molecule/SCENARIO (defaul
 	    molecule --base-config .config/molecule/config.yml test --scenario-name $(SCENARIO) $(if $(KEEPS_LAB),--destroy never)
 
 .PHONY: test
-test: venv system ## run the tests of CI: lint-quick, unit, molecule and the story of a swarm's life
+test: venv system ## run the tests of CI: ruff, mypy, unit, molecule and the story of a swarm's life
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
-	@LAB_NAME=$(TEST_LAB) REQUIRE_PROGRAMS=1 .venv/bin/python tests/bin/suite.py test
+	@LAB_NAME=$(TEST_LAB) REQUIRE_PROGRAMS=1 .venv/bin/python tests/bin/suite.py test $(PARTS)
 	@$(MAKE) --no-print-directory LAB_NAME=$(TEST_LAB) lab-down
 
 .PHONY: test-release
-test-release: venv system lab-kernel ## run the stories of a release on two new labs: in one run, on a clean commit, without a skip or a retry
-	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release
-	@for lab in $(TEST_LAB)-{1,2}; do $(LAB) --name $$lab down; done
-
-.PHONY: test-all
-test-all: venv system ## run all tests, or PARTS, on LABS (2) labs; continues where it stopped, unless AGAIN=1
-	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-all --labs $(LABS) $(if $(AGAIN),--again) $(PARTS)
-	@for lab in $(TEST_LAB)-{1..$(LABS)}; do $(LAB) --name $$lab down; done
-
-.PHONY: test-parts
-test-parts: venv ## list each part of test-all with the commit on which it last passed
-	@.venv/bin/python tests/bin/suite.py test-parts
+test-release: venv system lab-kernel ## run each test that needs a lab and has not passed with this code, or only PARTS, on LABS (2) labs
+	@tests/bin/debian-packages.sh firewalld dbus-daemon iptables qemu-system-x86 qemu-utils
+	@LAB_NAME=$(TEST_LAB) .venv/bin/python tests/bin/suite.py test-release --labs $(LABS) $(PARTS)
 
 .PHONY: demo
 demo: python ## create and test a swarm on three virtual machines; the lab keeps running
@@ -288,7 +234,7 @@ $(PEER)/installed: | $(CONTROLLER)
 	@touch $@
 
 .PHONY: bench
-bench: system controller $(PEER)/installed ## compare the playbook site with community.docker, and its controller with two pings
+bench: system $(CONTROLLER) $(LINK) $(PEER)/installed ## compare the playbook site with community.docker, and its controller with two pings
 	@LAB_NAME=$(BENCH_LAB) .venv/bin/python tests/bin/bench.py
 
 .PHONY: clean

@@ -32,7 +32,7 @@ sys.path.insert(0, str(COLLECTIONS))
 # tests import the package `fakes`, and the programs of the make targets by their names
 sys.path[:0] = [str(CHECKOUT / "tests"), str(CHECKOUT / "tests" / "bin")]
 
-# Without a deadline, since the machine can be busy. `make unit` always uses the same examples, `make properties` uses ten times more.
+# Without a deadline, since the machine can be busy. `make check PARTS=properties` draws new examples, and ten times more.
 settings.register_profile("fixed", deadline=None, derandomize=True)
 settings.register_profile("random", deadline=None, max_examples=1000, print_blob=True)
 settings.load_profile("fixed")

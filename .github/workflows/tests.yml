@@ -17,11 +17,11 @@ jobs:
   without-lab:
     name: make ${{ matrix.target }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        target: [test-quick, check]
+        target: [lint unit QUICK=1, check]
     steps:
       - uses: actions/checkout@v5
         with:

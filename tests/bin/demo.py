@@ -93,7 +93,7 @@ def environment() -> dict[str, str]:
 
 def prepare(out: IO[str], env: Mapping[str, str]) -> list[Phase]:
     packages = Phase("Debian packages", ["make", "--no-print-directory", "system"], LOGS / "packages.log")
-    venv = Phase("virtual environment from PyPI", ["make", "--no-print-directory", "controller"], LOGS / "venv.log")
+    venv = Phase("virtual environment from PyPI", ["make", "--no-print-directory", "venv", "CONTROLLER_ONLY=1"], LOGS / "venv.log")
     # The demo always starts with new machines.
     # The virtual environment is created at the same time, so its Python cannot run the lab yet.
     program = f"{sys.executable} {LAB}"

@@ -14,7 +14,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 from fault_table import Fault, Outcome, totals
-from suite import git
+from passed_parts import git
 
 INCOMPLETE = 2
 """The exit status of a part after which faults are left."""

@@ -42,7 +42,7 @@ run ruff ruff check --quiet --output-format concise .
 run "ruff format" ruff format --check --output-format concise .
 run mypy types -p $plugins
 if [ "${1:-}" != --quick ]; then
-    # 3.10 is the oldest version that mypy knows. ruff and the test `import` of `make sanity` check for 3.9.
+    # 3.10 is the oldest version that mypy knows. ruff and the test `import` of ansible-test check for 3.9.
     run "mypy for the hosts" types --python-version 3.10 -p $plugins.modules -p $plugins.module_utils
     run vulture uncalled
     run shellcheck scripts

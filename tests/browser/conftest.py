@@ -86,7 +86,7 @@ class Browser:
 
 @pytest.fixture(scope="session")
 def browser(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Browser]:
-    assert shutil.which("chromium"), "Chromium is not installed. `make browser` installs it."
+    assert shutil.which("chromium"), "Chromium is not installed. `make check` installs it."
     started = Browser(tmp_path_factory.mktemp("chromium"))
     yield started
     started.close()

@@ -15,7 +15,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parent))
 
-from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import Ansible, Run
 
 NODES = 3
@@ -93,6 +93,8 @@ def ansible(machines: Machines) -> Ansible:
 
 def reset(machines: Machines, ansible: Ansible) -> None:
     """Remove the swarm and the firewall rules. The machines keep running. Restarts Docker if an earlier leave blocks it."""
+    if set(machines.membership().values()) == {"inactive"} and not any(machines.rules().values()):
+        return
     words = ("reset.yml", "-e", "{reset_confirmation: remove the swarm}")
     first = ansible.playbook(*words)
     if first.returncode:
@@ -121,14 +123,13 @@ def building(machines: Machines, ansible: Ansible) -> list[Run]:
 
 
 @pytest.fixture(scope="session")
-def cluster(machines: Machines, ansible: Ansible) -> Machines:
+def cluster(machines: Machines, ansible: Ansible) -> Iterator[Machines]:
     """The machines, with the cluster of inventories/lab. Creates the cluster if an earlier run has not left it."""
     if not (machines.serve_as_defined() and machines.a_worker_calls_the_manager()):
-        if set(machines.membership().values()) != {"inactive"}:
-            REPAIRS.append("the cluster was rebuilt, because an earlier story has left another one")
         reset(machines, ansible)
         ansible.playbook("site.yml").succeeded()
-    return machines
+    yield machines
+    eventually(machines.serve_as_defined, bool, 120, "the cluster of inventories/lab, which each story must leave for the next one")
 
 
 @pytest.fixture(autouse=True)

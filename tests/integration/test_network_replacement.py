@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Networks are recreated while services use them: no request is lost, and the next run completes a killed one.
 
-`make migrate-proof` runs this file on a lab and ends with the number of all requests. The services run stories/caller.py in containers with
-the Python of the node, and write their counts to a folder of the node. The only accepted loss is a bug of the Engine: see `failures`.
+The services run stories/caller.py in containers with the Python of the node, and write their counts to a folder of the node. The only
+accepted loss is a bug of the Engine: see `failures`.
 """
 
 import json
@@ -15,11 +15,10 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from stories.machines import CHECKOUT, Machines, eventually
+from stories.machines import Machines, eventually
 from stories.missed_stops import MissedStops
 from stories.playing import Ansible
 
-TOTALS = CHECKOUT / ".build" / "results" / "migrate-proof.txt"
 PROGRAM = Path(__file__).parent / "stories" / "caller.py"
 FOLDER = "/srv/meshwork-migration"
 NETWORK, PARALLEL = "moving", "0-parallel-to-moving"
@@ -42,8 +41,6 @@ def swarm(machines: Machines) -> Machines:
         machines.shell(machines.manager, f"docker swarm init --advertise-addr {machines.addresses[machines.manager]}")
         token = machines.shell(machines.manager, "docker swarm join-token -q worker").strip()
         machines.everywhere(f"docker swarm join --token {token} {machines.addresses[machines.manager]}:2377", machines.workers)
-    TOTALS.parent.mkdir(parents=True, exist_ok=True)
-    TOTALS.write_text("")
     for node in machines.nodes:
         machines.shell(node, f"mkdir -p {FOLDER}/log; cat > {FOLDER}/caller.py", stdin=PROGRAM.read_text())
     return machines
@@ -189,8 +186,6 @@ def recreate_without_lost_requests(
     after = counted(swarm)
     requests = sum(after[client][0] - before[client][0] for client in clients)
     failed = sum(after[client][1] - before[client][1] for client in clients)
-    with TOTALS.open("a") as lines:
-        lines.write(f"{requests} {failed}\n")
     each = ", ".join(f"{client} {(after[client][0] - before[client][0]) / seconds:.1f}/s" for client in clients)
     figures.append(f"{' and '.join(services)}: {requests} requests, {failed} failed, in {seconds:.0f} s ({each})")
     after_missed_stop, others = failures(swarm)

@@ -17,7 +17,7 @@ from .observe import Record
 
 RECORD = HERE / "record.yml"
 HEADER = """# yamllint disable-file
-# What the plays did with commit {}. `make record-plays` writes this file; never edit it.
+# What the plays did with commit {}. `make plays RECORD=1` writes this file; never edit it.
 ---
 """
 ROW_NAME = re.compile(r"\w+")

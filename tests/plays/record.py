@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records what the plays do with a release: `make record-plays`."""
+"""Records what the plays do with a release: `make plays RECORD=1`."""
 
 import argparse
 import subprocess

@@ -1,5 +1,5 @@
 # yamllint disable-file
-# What the plays did with commit 44b82f7f. `make record-plays` writes this file; never edit it.
+# What the plays did with commit 44b82f7f. `make plays RECORD=1` writes this file; never edit it.
 ---
 site-new:
   node1 /etc/docker/daemon.json: &id001 [mode=600, '{', '"log-opts": {', '"max-size": "20m",', '"max-file": "5"', '},', '"max-concurrent-downloads": 4', '}']

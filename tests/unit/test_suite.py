@@ -1,51 +1,47 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The parts of `make test-all` and `make test-release` exist and leave nothing out, and `make test-all` continues where it stopped."""
+"""`make test-release` leaves out no test with a lab, and repeats only what has not passed with this code."""
 
 import re
-from itertools import chain
+import subprocess
 
-import firewall_matrix
+import gate
+import parts
+import passed_parts
 import pytest
-import suite
+import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.changes import TESTED_CORE
-from phases import CHECKOUT, Phase
+from phases import CHECKOUT
+
+TARGETS = re.findall(r"^([\w-]+):.*## ", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
 
 
-def selected_by(phases):
-    return [word for phase in phases for word in phase.command if word.startswith("tests/")]
+def test_each_story_and_each_scenario_is_in_a_part():
+    paths = tuple(path for part in parts.of_release() for path in part.paths)
+    files = [str(path.relative_to(CHECKOUT)) for path in parts.STORIES.rglob("test_*.py")]
+    assert [file for file in files if not file.startswith(paths)] == []
+    words = {word for part in parts.of_release() for word in part.command}
+    assert {f"SCENARIO={path.name}" for path in CHECKOUT.glob("molecule/*") if (path / "molecule.yml").exists()} <= words
 
 
-def test_the_tests_of_all_parts_exist():
-    for selection in (*selected_by(chain(suite.everything(), *suite.release())), *firewall_matrix.FILES):
-        path, _colons, test = selection.partition("::")
-        assert (CHECKOUT / path).exists()
-        if test:
-            assert f"def {test.partition('[')[0]}(" in (CHECKOUT / path).read_text()
+def test_the_files_of_all_parts_exist():
+    assert [path for part in parts.of_release() for path in part.paths if not list(CHECKOUT.glob(path))] == []
 
 
 def test_the_targets_of_all_parts_exist():
-    targets = {phase.command[2] for phase in chain(suite.everything(), *suite.slow()) if phase.command[0] == "make"}
-    assert targets <= set(re.findall(r"^([\w-]+):", (CHECKOUT / "Makefile").read_text(), re.MULTILINE))
+    commands = [each.command for phases in (*parts.of_test(), *parts.of_check(), parts.of_release()) for each in phases]
+    assert {command[2] for command in commands if command[0] == "make"} <= set(TARGETS)
 
 
-def test_each_integration_test_is_in_a_part():
-    selected = (*selected_by(suite.everything()), *firewall_matrix.FILES)
-    files = [str(path.relative_to(CHECKOUT)) for path in suite.STORIES.rglob("test_*.py")]
-    assert [file for file in files if not file.startswith(selected)] == []
+def test_the_makefile_stays_short():
+    assert len(TARGETS) <= 24
 
 
-def test_a_release_tests_the_contract_and_each_promise_on_real_nodes():
-    selected = {selection.partition("::")[0] for selection in selected_by(chain(*suite.release()))}
-    assert "tests/integration/contract" in selected
-    section = (CHECKOUT / "README.md").read_text().partition("## What you can rely on")[2].partition("\n## ")[0]
-    promises = re.findall(r"^- \*\*(.+?)\*\*", section, re.MULTILINE)
-    assert promises
-    table = (CHECKOUT / "docs/contributing/testing.md").read_text()
-    for promise in promises:
-        row = table.partition(f"| {promise} |")[2].partition("\n")[0]
-        assert selected & set(re.findall(r"tests/integration/[\w/.]+", row)), promise
+def test_a_pass_counts_for_each_folder_of_the_archive_but_the_documents():
+    ignored = yaml.safe_load((CHECKOUT / "galaxy.yml").read_text())["build_ignore"]
+    folders = {name.partition("/")[0] for name in passed_parts.git("ls-files").splitlines() if "/" in name}
+    assert folders - {*ignored, "docs", "changelogs"} == set(passed_parts.SHIPPED)
 
 
 def test_the_ansible_core_that_a_message_calls_tested_is_tested():
@@ -53,50 +49,101 @@ def test_the_ansible_core_that_a_message_calls_tested_is_tested():
     assert pinned == [TESTED_CORE]
 
 
-@pytest.fixture
-def run_all(tmp_path, monkeypatch):
-    """Runs the parts a, b and c on a commit, and returns whether they passed and which ran. `commands` replace their success."""
-    monkeypatch.setattr(suite, "RESULTS", tmp_path)
+class Checkout:
+    """A repository with the parts a, b and c. The last two share the cluster."""
 
-    def run(commit, chosen="", again=False, **commands):
+    def __init__(self, folder):
+        self.folder = folder
+        self.write("plugins/module.py", "README.md", "roles/site/README.md", "tests/integration/conftest.py")
+        self.write(*(f"tests/integration/test_{name}.py" for name in "abc"))
+        for words in (("init",), ("add", "."), ("-c", "user.name=A", "-c", "user.email=a@example.org", "commit", "-m", "First")):
+            subprocess.run(["git", *words], cwd=folder, check=True, capture_output=True)
+
+    def write(self, *names):
+        for name in names:
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            with (self.folder / name).open("a") as file:
+                file.write("a line\n")
+
+    def gate(self, **scripts):
         def part(name):
-            script = f"cd {tmp_path}; printf {name} >>ran; {commands.get(name, 'true')}"
-            return Phase(name, ["sh", "-c", script], tmp_path / f"{name}.log")
+            script = f"cd {self.folder}; printf {name} >>ran; {scripts.get(name, 'true')}"
+            return parts.Part(name, ["sh", "-c", script], [f"tests/integration/test_{name}.py"], shares_cluster=name != "a")
 
-        (tmp_path / "ran").write_text("")
-        monkeypatch.setattr(suite, "everything", lambda: [part(name) for name in "abc"])
-        monkeypatch.setattr(suite, "current_commit", lambda: commit)
-        return suite.run_all(list(chosen), 1, again), (tmp_path / "ran").read_text()
+        return gate.Gate([part(name) for name in "abc"], passed_parts.PassedParts(self.folder / "parts"), "lab")
 
-    return run
-
-
-def listed():
-    return [" ".join(line.split()) for line in suite.table_of_parts().splitlines()[1:]]
+    def run(self, chosen="", **scripts):
+        """Return whether the gate has passed, and what ran. A dash is the removal of the lab."""
+        (self.folder / "ran").write_text("")
+        return self.gate(**scripts).run(list(chosen), 1), (self.folder / "ran").read_text()
 
 
-def test_a_round_continues_until_each_part_has_passed(run_all):
-    assert run_all("one", "ab", a="false") == (False, "ab")
-    assert listed() == ["a FAILED never", "b passed one", "c due never"]
-    assert run_all("two") == (True, "ca")
-    assert run_all("three", b="false") == (False, "abc")
-    assert listed() == ["a passed three", "b FAILED one", "c passed three"]
-    assert run_all("three", again=True) == (True, "abc")
+@pytest.fixture
+def checkout(tmp_path, monkeypatch):
+    monkeypatch.delenv("LAB_ENGINE", raising=False)
+    monkeypatch.setattr(parts, "RESULTS", tmp_path)
+    monkeypatch.setattr(passed_parts, "CHECKOUT", tmp_path)
+    monkeypatch.setattr(gate, "MAKE", ("sh", "-c", f"printf - >>{tmp_path}/ran"))
+    return Checkout(tmp_path)
 
 
-def test_an_interruption_loses_no_result(run_all, monkeypatch):
-    def until_the_first_end(*arguments, run=suite.run, **options):
+def test_a_fresh_clone_runs_all_parts_and_only_neighbors_on_the_cluster_share_a_lab(checkout):
+    assert checkout.run() == (True, "-a-bc-")
+    assert checkout.run() == (True, "-")
+
+
+def test_a_failed_part_leaves_its_lab_to_no_other_and_runs_last_next_time(checkout):
+    assert checkout.run("b", b="false") == (False, "-b-")
+    assert checkout.run(c="false") == (False, "-a-c-b-")
+    assert [line.split()[:2] for line in checkout.gate().table().splitlines()[1:4]] == [["a", "passed"], ["b", "passed"], ["c", "FAILED"]]
+
+
+@pytest.mark.parametrize(
+    ("changed", "repeated"),
+    [
+        ("README.md", ""),
+        ("roles/site/README.md", ""),
+        ("tests/integration/test_b.py", "b"),
+        ("tests/integration/conftest.py", "abc"),
+        ("plugins/module.py", "abc"),
+        ("plugins/new.py", "abc"),
+    ],
+)
+def test_a_change_repeats_the_parts_that_it_can_affect(checkout, changed, repeated):
+    checkout.run()
+    checkout.write(changed)
+    assert checkout.run()[1].replace("-", "") == repeated
+
+
+def test_a_pass_does_not_count_for_code_that_changed_during_the_run(checkout):
+    assert checkout.run("a", a="echo >>plugins/module.py") == (False, "-a-")
+
+
+def test_a_pass_does_not_count_for_another_engine(checkout, monkeypatch):
+    checkout.run()
+    dockerd = checkout.folder / "dockerd"
+    dockerd.write_text("#!/bin/sh\necho Docker version 29.10.2, build abc\n")
+    dockerd.chmod(0o755)
+    monkeypatch.setenv("LAB_ENGINE", str(checkout.folder))
+    assert checkout.run() == (True, "-a-bc-")
+    assert checkout.gate().table().splitlines()[1].split()[:3] == ["a", "passed", "29.10.2"]
+
+
+def test_an_interruption_loses_no_result(checkout, monkeypatch):
+    def until_a_has_ended(*arguments, run=gate.run, **options):
         running = run(*arguments, **options)
-        yield next(running)
-        running.throw(KeyboardInterrupt)
+        while next(running).title != "a":
+            pass
+        yield running.throw(KeyboardInterrupt)
 
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
-        patch.setattr(suite, "run", until_the_first_end)
-        run_all("one")
-    assert run_all("one") == (True, "bc")
+        patch.setattr(gate, "run", until_a_has_ended)
+        checkout.run()
+    assert checkout.run() == (True, "-bc-")
 
 
-def test_skipped_tests_are_no_pass(run_all):
-    write = """echo '<testsuite tests="2" skipped="{}"/>' >{}.xml"""
-    assert run_all("one", a=write.format(2, "a"), b=write.format(1, "b")) == (False, "abc")
-    assert listed() == ["a FAILED never", "b passed one, 1 skipped", "c passed one"]
+@pytest.mark.parametrize("flaw", ["<skipped/>", '<property name="repair" value="reset ran again"/>'])
+def test_a_skip_or_a_retry_is_no_pass(checkout, flaw):
+    results = f'<testsuite tests="2"><testcase name="one">{flaw}</testcase></testsuite>'
+    assert checkout.run("a", a=f"echo '{results}' >a.xml") == (False, "-a-")
+    assert checkout.run("a") == (True, "-a-")

@@ -17,7 +17,6 @@ import matrix
 import phases
 import pytest
 import sanity
-import suite
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import plan_site
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review.table import render
 from hypothesis import given, settings
@@ -132,37 +131,6 @@ def test_two_tracks_share_one_queue_and_can_continue_after_a_failure(tmp_path: P
     assert [phase.title for phase in done if phase.failed] == ["first"]
     assert sorted(phase.title for phase in done) == ["0", "1", "2", "3", "first"]
     assert {(tmp_path / f"{number}.log").read_text().strip() for number in range(4)} == {"one", "two"}
-
-
-@pytest.mark.parametrize(
-    ("case", "command", "commits", "passed"),
-    [
-        ("", "true", "aa", True),
-        ("", "false", "aa", False),
-        ("", "true", "ab", False),
-        ("<skipped/>", "true", "aa", False),
-        ('<property name="repair" value="reset ran again"/>', "true", "aa", False),
-    ],
-)
-def test_a_release_passes_only_on_one_commit_without_a_skip_or_a_retry(tmp_path, monkeypatch, case, command, commits, passed):
-    result = f'<testsuite tests="2"><testcase name="a">{case}</testcase></testsuite>'
-    phase = phases.Phase("story", ["sh", "-c", f"echo '{result}' >{tmp_path}/story.xml; {command}"], tmp_path / "story.log")
-    monkeypatch.setattr(suite, "RESULTS", tmp_path)
-    monkeypatch.setattr(suite, "release", lambda: [[phase]])
-    monkeypatch.setattr(suite, "current_commit", lambda: "a")
-    monkeypatch.setattr(suite, "clean_commit", iter(commits).__next__)
-    assert suite.run_release() is passed
-
-
-def test_a_release_needs_a_clean_commit(monkeypatch):
-    monkeypatch.setattr(suite, "git", lambda *_words: " M README.md")
-    with pytest.raises(SystemExit, match="README"):
-        suite.run_release()
-
-
-def test_a_release_runs_all_scenarios_and_the_table_of_changes():
-    parts = {phase.log.stem for phases in suite.release() for phase in phases}
-    assert {"molecule", "molecule-ha", "molecule-encrypted", "molecule-data-path", "molecule-teams", "test_changes"} <= parts
 
 
 JUNIT = """<testsuites><testsuite>

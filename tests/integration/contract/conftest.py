@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The same tests run with the fake Engine of the unit tests and with a real one. So they prove that both behave the same.
 
-`make unit` uses only the fake (-m "not lab"), `make integration` both. The real Engine is that of node1 in the lab LAB_NAME. The tests
+`make unit` uses the fake (-m "not lab"), and the gate the real one. The real Engine is that of node1 in the lab LAB_NAME. The tests
 remove it from its swarm.
 """
 

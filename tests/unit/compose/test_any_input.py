@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Any input gives a value or our error, and what is written correctly is read as it was meant. `make fuzz` tries more inputs."""
+"""Any input gives a value or our error, and what is written correctly is read as it was meant. tests/fuzz tries more inputs."""
 
 import itertools
 import random
