@@ -1,19 +1,21 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/start/get-started.md, word for word: on three bare nodes, as a user with sudo, with the collection from its tarball.
+"""get-started.md and first-release.md, word for word: on three bare nodes, as a user with sudo, with the collection from its tarball.
 
 STORY_ANSIBLE_PLAYBOOK is another ansible-playbook than that of the tests. BARE_LAB_OPTIONS has more options for `lab up`, such as
-`--suite unstable`. The page is the only source of the inventory and of the commands.
+`--suite unstable`. The pages are the only source of the inventory and of the commands.
 """
 
 import os
 import re
 import shlex
 from collections.abc import Iterator
+from itertools import groupby
 
 import pytest
-from stories.machines import LAB, LAB_NAME, Machines, run
+from plays.pages import follow
+from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
 from stories.reader import PLAYBOOK, Reader, blocks, commands, reading
 
 
@@ -73,3 +75,18 @@ def test_a_second_run_has_nothing_to_do(reader: Reader) -> None:
 @pytest.mark.parametrize("playbook", ["doctor", "trace -e to=8080", "trace -e from=web.1 -e to=web:80"])
 def test_the_diagnosis_finds_no_fault(reader: Reader, playbook: str) -> None:
     assert re.findall(r"failed=(\d+)", reader.types(PLAYBOOK + playbook))[-3:] == ["0", "0", "0"]
+
+
+@pytest.mark.usefixtures("outputs")
+def test_the_first_release_is_deployed_and_rolled_back(reader: Reader, bare_hosts: Machines) -> None:
+    """The reader's own address replaces the network of the page. The lab has no registry, so the new tag is on the nodes."""
+    bare_hosts.everywhere("docker tag nginx:1.27 nginx:1.28")
+    (client,) = re.findall(r"src (\S+)", reader.types("ip route get 192.0.2.11"))
+    page = (CHECKOUT / "docs/start/first-release.md").read_text().replace("198.51.100.0/24", client)
+    images = []
+    for line in follow(page, reader.home):
+        assert "replace-this-token" not in reader.types(line)
+        images += bare_hosts.shell("node1", "docker service ls --filter name=shop_app --format '{{.Image}}'").split()
+    assert [image for image, _repeats in groupby(images)] == ["nginx:1.27", "nginx:1.28", "nginx:1.27"]
+    (secret,) = bare_hosts.inspect("service", "shop_app")["Spec"]["TaskTemplate"]["ContainerSpec"]["Secrets"]
+    assert secret["File"]["Name"] == "api_token"
