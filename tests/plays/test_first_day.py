@@ -8,6 +8,7 @@ import re
 import shlex
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -78,32 +79,36 @@ class User:
         return {spec["Name"]: spec["TaskTemplate"]["ContainerSpec"]["Image"].partition("@")[0] for spec in specs}
 
 
-def with_an_inventory(stage: Stage) -> list[tuple[str, str, dict[str, str]]]:
-    with stage.hosts():
-        user = User(stage)
-        steps = [user.plays("meshwork.swarm.site"), *user.follows(FIRST_RELEASE)]
-        return [(step.command, step.output, step.images) for step in steps]
-
-
-def with_a_playbook(stage: Stage) -> list[tuple[str, str, dict[str, str]]]:
+def release(stage: Stage, site: str) -> list[Step]:
+    """Follow first-release.md with this playbook in place of ours. At the end, revert the tag, as the page says."""
     with stage.hosts():
         user = User(stage)
         stage.write("site.yml", yaml.safe_load(block(ROLES, "yaml")))
-        steps = [user.plays("site.yml"), *user.follows(FIRST_RELEASE.replace("meshwork.swarm.site", "site.yml"))]
-        return [(step.command, step.output, step.images) for step in steps]
+        steps = [user.plays(site), *user.follows(FIRST_RELEASE.replace("meshwork.swarm.site", site))]
+        (stage.project / "group_vars/swarm/shop.yml").write_text(block(FIRST_RELEASE, "yaml", "shop.yml"))
+        return [*steps, user.plays(site)]
+
+
+def with_an_inventory(stage: Stage) -> list[Step]:
+    return release(stage, "meshwork.swarm.site")
+
+
+def with_a_playbook(stage: Stage) -> list[Step]:
+    return release(stage, "site.yml")
 
 
 @pytest.mark.parametrize("scenario", [with_an_inventory, with_a_playbook])
-def test_a_stack_with_a_secret_is_released_and_rolled_back(scenario: Any) -> None:
-    steps = [Step(*step) for step in play_scenario(TREE, scenario)]
-    _built, _validated, _planned, deployed, released, _status, rolled_back = steps
+def test_a_stack_with_a_secret_is_released_and_rolled_back(scenario: Callable[[Stage], list[Step]]) -> None:
+    steps = play_scenario(TREE, scenario)
+    _built, _validated, _planned, deployed, released, _status, rolled_back, reverted = steps
     (token,) = yaml.safe_load(block(FIRST_RELEASE, "yaml", "vault.yml")).values()
 
     assert [step.images["shop_app"] for step in (deployed, released, rolled_back)] == ["nginx:1.27", "nginx:1.28", "nginx:1.27"]
     assert "api_token" in deployed.output and "198.51.100.0/24" in deployed.output
-    for step in steps:
-        assert token not in step.output
-        assert not re.search(r"^(\[WARNING\]|Warnings)", step.output, re.MULTILINE), step.output
+    assert "Nothing to do" in reverted.output, reverted.output
+    assert [step.command for step in steps if token in step.output] == []
+    warned = [step.command for step in steps if re.search(r"^(\[WARNING\]|Warnings)", step.output, re.MULTILINE)]
+    assert warned == [rolled_back.command]
 
 
 def with_an_application_role(stage: Stage) -> list[list[str]]:
