@@ -44,17 +44,22 @@ argument_specs:
         type: str
         default: ""
       edge_redirect_to_https:
-        description: Redirect every name to HTTPS, with O(edge_certificates) to O(edge_https_port). By default only certified names.
+        description:
+          - V(true) redirects all HTTP requests to HTTPS. V(false) redirects none. By default on with O(edge_certificates), otherwise off.
+          - If you do not set this variable, a host name without a certificate stays on HTTP. With O(edge_trusted_proxies), such a name is redirected, too.
+          - With O(edge_certificates), the redirect leads to O(edge_https_port).
         type: bool
       edge_trusted_proxies:
         description: >-
-          Addresses and subnets of proxies whose C(X-Forwarded-For) and C(X-Forwarded-Proto) HAProxy keeps. It removes these headers from the requests of all
-          other clients.
+          Addresses and subnets of proxies in front of HAProxy. HAProxy keeps their headers C(X-Forwarded-For) and C(X-Forwarded-Proto).
+          It removes these headers from the requests of all other clients.
         type: list
         elements: str
         default: []
       edge_addresses:
-        description: Other addresses of the nodes, by their name in the inventory or their hostname, if HAProxy cannot use those in the swarm.
+        description: >-
+          The addresses at which HAProxy reaches the nodes, if it cannot use their addresses in the swarm.
+          Each key is the inventory name or the hostname of a node.
         type: dict
         default: {}
       edge_statistics:

@@ -13,16 +13,17 @@ argument_specs:
       engine_source:
         description:
           - Where Docker comes from.
-          - V(auto) keeps an installed Docker Engine and its source. A new host follows its swarm.
-            Otherwise it is V(docker) on RHEL and its relatives, and else V(distribution).
-          - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora. Without O(engine_version), an installed Engine stays.
           - V(docker) uses Docker's own repository.
+          - V(distribution) installs C(docker.io) on Debian and Ubuntu, and C(moby-engine) on Fedora.
+            It keeps an installed Engine unless you set O(engine_version).
           - V(present) installs nothing, and fails if Docker is missing.
+          - V(auto) keeps an installed Engine and its source. A new host gets V(docker) on RHEL and its relatives, and V(distribution) elsewhere.
+            It also gets V(docker) if its swarm uses that source, or needs it for encrypted networks.
         type: str
         choices: [auto, distribution, docker, present]
         default: auto
       engine_packages:
-        description: The packages to install, as C(NAME) or C(NAME=VERSION). By default those of O(engine_source).
+        description: The packages to install, as C(NAME) or C(NAME=VERSION). By default the packages of O(engine_source).
         type: list
         elements: str
         default: []
@@ -33,7 +34,7 @@ argument_specs:
         type: str
         default: ""
       engine_repository_url:
-        description: Docker's repository for the distribution, or a mirror of it. By default that of C(download.docker.com).
+        description: Docker's repository for the distribution, or a mirror of it. By default the repository at C(download.docker.com).
         type: str
         default: ""
       engine_repository_key:
@@ -55,16 +56,16 @@ argument_specs:
       engine_python:
         description:
           - Where the Docker SDK and pyroute2 come from.
-          - V(auto) keeps libraries that work. Otherwise it is V(packages) if the distribution has some for this Python, and else a virtual environment.
           - V(packages) installs packages of the distribution.
           - V(venv) creates a virtual environment with pip, and uses its Python for the rest of the run.
-          - V(present) installs nothing, and fails if they are missing.
+          - V(present) installs nothing, and fails if the libraries are missing.
+          - V(auto) keeps libraries that work. If they are missing, it uses V(packages). If the distribution has no packages for this Python, it uses V(venv).
         type: str
         choices: [auto, packages, venv, present]
         default: auto
       engine_python_packages:
         description:
-          - The packages of the libraries. With O(engine_python=venv), the packages that create the virtual environment.
+          - The packages that contain the Docker SDK and pyroute2. With O(engine_python=venv), the packages that create the virtual environment.
           - By default C(python3-docker) and C(python3-pyroute2).
         type: list
         elements: str
@@ -89,12 +90,13 @@ argument_specs:
       engine_daemon:
         description:
           - Settings for C(/etc/docker/daemon.json). Objects are merged, and lists and other values are replaced. V(null) removes a key.
-          - If you delete a key from the inventory, the next run removes it. Keys of other programs, of a play or of C(-e) stay.
+          - If you delete a key from the inventory, the next run removes it from the file. A key stays if another program, a play or C(-e) set it.
         type: dict
         default: {}
       engine_registry_cas:
         description:
-          - The CA certificates of private registries, in PEM format, by C(HOST) or C(HOST:PORT). V(null) removes one. Other certificates stay.
+          - The CA certificates of private registries, in PEM format. Each key is C(HOST) or C(HOST:PORT).
+          - V(null) removes the certificate of a registry. Certificates that you do not list stay.
         type: dict
         default: {}
       engine_users:
@@ -104,15 +106,16 @@ argument_specs:
         default: []
       engine_hold:
         description:
-          - V(true) holds the packages of Docker, so that only our runs change their version. V(false) releases them.
+          - V(true) holds the packages of Docker, so that only this collection changes their version. V(false) releases them.
           - Without this variable, the role changes no hold.
         type: bool
       engine_wait_for:
         description:
           - What Docker and its containers wait for at boot. A change does not restart Docker.
-          - V(mounts) are the shares and other late mounts that bind sources of the inventory are on.
-            Only the containers that use one wait for it. Docker requires only the mount of its data folder.
-          - V(interfaces) are tunnels and other virtual interfaces with an address of the node. Docker waits until 180 s after the boot.
+          - With V(mounts), a container waits for the network share or other late mount that has the source of its bind mount.
+            This covers the bind mounts in the inventory. Docker itself waits only for the mount of its data folder.
+          - With V(interfaces), Docker waits for each tunnel or other virtual interface that has an address of the node.
+            It stops waiting 180 s after the boot.
         type: list
         elements: str
         choices: [mounts, interfaces]
@@ -123,8 +126,9 @@ argument_specs:
         default: true
       engine_restart:
         description:
-          - How Docker restarts if that is necessary. In a swarm, one node at a time.
-          - V(drained) moves the tasks of a node to other nodes first. V(direct) does not. V(never) only reports which changes need a restart.
+          - How the role restarts Docker when a change needs it. In a swarm, it restarts one node at a time.
+          - V(drained) moves the tasks of a node to other nodes first. V(direct) restarts without a drain.
+            V(never) only reports which changes need a restart.
         type: str
         choices: [drained, direct, never]
         default: drained
@@ -134,12 +138,12 @@ argument_specs:
         default: false
       engine_allow_incompatible:
         description: >-
-          Allow an upgrade, a join or another firewall backend although its Docker breaks encrypted networks, a published port,
-          or pulls from a local registry.
+          Allow a Docker version or firewall backend that breaks encrypted networks, a published port, or image pulls from a local registry.
+          Otherwise the run refuses such an upgrade, join or change of the backend.
         type: bool
         default: false
       engine_allow_equal_ports:
-        description: Allow ports such as C(80:80) with Docker's firewall backend nftables.
+        description: With Docker's firewall backend nftables, allow a published port that equals its target port, such as C(80:80).
         type: bool
         default: false
       engine_rebalance:

@@ -14,7 +14,7 @@ argument_specs:
       firewall_state:
         description:
           - V(absent) removes the rules of this role, and no others. C(swarm_firewall_state) overrides this variable.
-          - The values of geerlingguy.firewall count as V(present).
+          - V(started), V(stopped), V(restarted) and V(reloaded) are values of the role geerlingguy.firewall. Here they mean V(present).
         type: str
         choices: [present, absent, started, stopped, restarted, reloaded]
         default: present
@@ -33,8 +33,9 @@ argument_specs:
         choices: [manager, worker]
       firewall_peers:
         description:
-          - The allowed addresses. The role always adds the nodes of the swarm.
-          - The default are the addresses of all hosts in the group C(swarm); C(swarm_address), else C(ansible_host), and C(swarm_data_path_addr).
+          - The addresses that can reach the ports of Docker Swarm. The role always adds the nodes of the swarm.
+          - The default is the addresses of all hosts in the group C(swarm).
+          - The address of a host is its C(swarm_address), or else its C(ansible_host). Its C(swarm_data_path_addr) counts, too.
         type: list
         elements: str
       firewall_data_path_port:
@@ -44,7 +45,8 @@ argument_specs:
         type: int
       firewall_encrypted:
         description:
-          - Whether to open ESP. The default is true if a network of the swarm, in C(swarm_networks) or in C(swarm_ingress) is encrypted.
+          - Whether to allow ESP, the IP protocol of encrypted networks. The default is true if a network is encrypted.
+          - The role checks the networks of the swarm, C(swarm_networks) and C(swarm_ingress).
         type: bool
       firewall_block_others:
         description:
@@ -58,7 +60,9 @@ argument_specs:
       firewall_published:
         description:
           - Published ports, and the only clients that can reach them. The default is C(swarm_published).
-          - A deleted limit stays while its port is open and no entry publishes it. If neither variable is set, existing limits stay.
+          - If you delete a limit and an entry still publishes the port, any client can reach the port.
+            If no entry publishes it, the limit stays until the port has closed.
+          - If neither this variable nor C(swarm_published) is set, existing limits stay.
         aliases: [swarm_published]
         type: list
         elements: dict
@@ -83,12 +87,14 @@ argument_specs:
           - The default is true if a network is encrypted.
         type: bool
       firewall_keep_rules:
-        description: Whether each host runs the guard, which restores our rules and those of Docker after a reload or flush of the firewall.
+        description: Whether each host runs the guard. After a reload or flush of the firewall, the guard restores the rules of this role and of Docker.
         type: bool
         default: true
         version_added: 1.5.0
       firewall_confirm_within:
-        description: After how many seconds a host restores its previous rules if no new SSH connection succeeds. V(0) turns this off.
+        description: >-
+          How long a host waits for a new SSH connection after its rules change, in seconds.
+          If no connection succeeds, the host restores its previous rules. V(0) turns this off.
         type: int
         default: 60
       firewall_restart_docker:

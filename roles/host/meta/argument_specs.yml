@@ -20,7 +20,7 @@ argument_specs:
         description: Whether the kernel must support IPsec. The default is V(true) if a network is encrypted.
         type: bool
       host_nodes:
-        description: For how many nodes the neighbor tables have space. The default is the number of hosts in the group C(swarm).
+        description: The number of nodes for which the role sizes the kernel's neighbor tables. The default is the number of hosts in the group C(swarm).
         type: int
       host_rp_filter:
         description:
@@ -37,7 +37,9 @@ argument_specs:
         type: bool
         default: true
       host_offload_workaround:
-        description: On which network cards to turn off offloads that damage VXLAN packets. V(auto) selects cards with the driver vmxnet3.
+        description: >-
+          Some offloads of network cards damage VXLAN packets. V(auto) turns them off on cards with the driver vmxnet3.
+          V(always) turns them off with any driver. V(never) does not turn them off.
         type: str
         choices: [auto, always, never]
         default: auto
@@ -50,11 +52,13 @@ argument_specs:
       host_gwbridge:
         aliases: [swarm_gwbridge]
         description:
-          - C(docker_gwbridge), with the options and short forms of C(swarm_gwbridge), which is the default.
+          - The settings of C(docker_gwbridge), in the same form as C(swarm_gwbridge). The default is C(swarm_gwbridge).
           - If empty, the bridge is not changed.
         type: dict
       host_gwbridge_replace:
-        description: V(drained) drains nodes of the swarm whose C(docker_gwbridge) differs, one after the other, and recreates the bridge.
+        description: >-
+          Whether to recreate C(docker_gwbridge) on a node of the swarm if its settings differ.
+          V(drained) drains the node first, and handles one node at a time.
         type: str
         choices: [never, drained]
         default: never
