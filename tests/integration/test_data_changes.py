@@ -95,14 +95,14 @@ def remove(cluster):
 
 
 def test_database_beside_its_volume(ledger):
-    misplaced = f"mounted at {HOME}, but the database is in {HOME}/data"
+    misplaced = (f"database is in {HOME}/data, on no named volume", f"at {HOME} does not contain")
     run = ledger.site()
-    assert run.refused() and run.shows(misplaced)
+    assert run.refused() and all(map(run.shows, misplaced))
     ledger.db["deploy"] = {"labels": {"meshwork.swarm.disposable": f"{HOME}/data"}}
     ledger.site().succeeded()
     del ledger.db["deploy"]
     run = ledger.site()
-    assert run.returncode and run.shows(misplaced)
+    assert run.returncode and all(map(run.shows, misplaced))
     assert ledger.play("doctor").shows(f"its database in {HOME}/data is on no named volume")
     ledger.db["volumes"] = [f"db:{HOME}/data"]
     run = ledger.deploy()

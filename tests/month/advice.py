@@ -101,7 +101,7 @@ ADVICE = (
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
     Advice(rf"Set {SHELL_VARIABLE} in the environment", Case.in_shell_of_pipeline),
-    Advice(r"To keep them, (?:add|put)", Case.with_lines_as_before),
+    Advice(r"To keep the settings, add", Case.with_lines_as_before),
     Advice(r"set `exact: true`", lambda case: case.with_option("exact", True), accepts=True),
     Advice(r"set `prune_settings: true`", lambda case: case.with_stack_option("prune_settings", True), accepts=True),
     Advice(r"Use another volume", lambda case: case.changed(mounts={DATABASE_FOLDER: f"{case.name}-own"})),

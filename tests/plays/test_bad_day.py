@@ -86,7 +86,7 @@ def drain_the_node_of_a_cache(stage: Stage) -> tuple[list[Ended], list[str]]:
 def test_a_drain_asks_before_it_stops_a_service_and_then_blocks_no_deploy() -> None:
     (refused, *passed), left = play_scenario(TREE, drain_the_node_of_a_cache)
 
-    assert refused.returncode and "the drain of node2 stops it, because it is pinned" in refused.output, refused.output[-3000:]
+    assert refused.returncode and "the drain of node2 would stop it, because it is pinned" in refused.output, refused.output[-3000:]
     for ended in passed:
         assert ended.returncode == 0, ended.output[-3000:]
     assert "does not wait" not in passed[1].output and left == []

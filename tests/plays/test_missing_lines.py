@@ -47,7 +47,7 @@ def test_a_skipped_file_removes_no_label_no_key_and_no_setting() -> None:
     seen = play_scenario(TREE, lose_a_linked_file)
     assert (seen["kept"], seen["env"]) == (KEPT, ["REQUIRE_LOGIN=1"])
     for name, text in {
-        "site": "would remove settings from its env",
+        "site": "would remove settings of this service: env",
         "hosts": "keeps daemon.json key insecure-registries on node1, label disk on node1",
         "roles": "keeps label disk on node1",
     }.items():

@@ -206,8 +206,8 @@ def _majority_lost(restarts: Sequence[Restart], nodes: Sequence[Node], role: str
         lost = f"the swarm would lose its majority: {arithmetic(len(managers), reachable - 1)}"
         if len(managers) == 1:
             lost = "the swarm would have no manager"
-        reason = f"its Engine must be restarted for {restart.reason}, and during the restart {lost}"
-        fix = f"run at least three managers and start all of them, or set {role}_allow_interruption: true"
+        reason = f"while Docker restarts on this host, {lost}. Docker must restart for {restart.reason}"
+        fix = f"start all managers, and use at least three. To accept the interruption, set `{role}_allow_interruption: true`"
         return [Problem(restart.host, reason, fix)]
     return []
 

@@ -67,10 +67,8 @@ def test_a_change_by_hand_is_the_only_step(trip: RoundTrip, service: str, path: 
 
 def test_a_setting_by_hand_stops_the_takeover_of_a_stack(trip: RoundTrip) -> None:
     (problem,) = trip.plan(changed("tools_shell", CONTAINER + "User", "1"))
-    assert (
-        "tools_shell: this service has no owner yet, and the stack in the inventory would remove settings from its user from '1' to "
-        in problem
-    )
+    assert "tools_shell: the stack in the inventory would remove settings" in problem and "user from '1' to " in problem
+    assert "has no owner yet" in problem and "`prune_settings: true`" in problem
 
 
 def test_a_new_label_of_a_node_is_the_only_step(trip: RoundTrip) -> None:

@@ -48,7 +48,7 @@ def test_only_roles_with_changes_run(play: Play) -> None:
 def test_a_restart_of_the_only_manager_is_refused_before_any_change(play: Play) -> None:
     restart = {"engine": {**CHANGED, "results": {"running": True, "member": True, "_restart_reason": "log-driver"}}}
     done = play("site", SITE, plans={**NOTHING, "m1": restart, "w1": restart})
-    assert "m1: its Engine must be restarted for log-driver, and during the restart the swarm would have no manager" in done.text
+    assert "m1: while Docker restarts" in done.text and "would have no manager" in done.text and "restart for log-driver" in done.text
     assert (done.returncode, done.changes) == (2, [])
     assert play("site", SITE, "--check", plans={**NOTHING, "m1": restart}, engine_allow_interruption=True).returncode == 0
     assert play("site", SITE, "--check", plans={**NOTHING, "w1": restart}).returncode == 0

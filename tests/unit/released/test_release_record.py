@@ -63,4 +63,5 @@ def test_a_run_needs_the_variables_that_a_record_of_3_1_names(run_module, tmp_pa
     spec = {"Name": "meshwork.swarm.release.sample.9", "Labels": {"io.meshwork.swarm.release": "stack app"}}
     app.engine.do(Call("POST", "/configs/create", body={**spec, "Data": base64.b64encode(content.encode()).decode()}))
     app.services["worker"]["image"] = "app:${RELEASE:-latest}"
-    assert "service app_worker: the variable RELEASE is not set" in app.deploy()["msg"]
+    message = app.deploy()["msg"]
+    assert "service app_worker: " in message and "RELEASE is not set" in message and "Set RELEASE in the environment" in message

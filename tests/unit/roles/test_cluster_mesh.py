@@ -77,7 +77,8 @@ def test_check_mode_shows_the_restart(play: Play) -> None:
 def test_the_only_manager_is_restarted_only_if_interruptions_are_allowed(play: Play) -> None:
     done, output = play(TASKS, answer(False), HERE, **{**VARIABLES, "engine_allow_interruption": False})
     assert done == [*PLANNED, "cluster_info"]
-    assert "one: its Engine must be restarted for its missing routing mesh" in " ".join(output.split())
+    text = " ".join(output.split())
+    assert "one: while Docker restarts" in text and "must restart for its missing routing mesh" in text
 
 
 @pytest.mark.parametrize("mesh", [True, None])

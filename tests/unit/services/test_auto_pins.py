@@ -143,7 +143,7 @@ def test_a_service_that_has_left_its_data_fails_each_run_until_the_user_names_a_
     assert "it runs on node2 without the data that it had on node3" in swarm.deploy(entry)
     # Docker forgets the old task
     del swarm.engine.managed().tasks[0]
-    assert f"To return, set the service label {KEEP}=node3" in swarm.deploy(entry)
+    assert f"earlier data, set the service label {KEEP}=node3" in swarm.deploy(entry)
     assert swarm.deploy(entry | NEW_ENV).startswith("refused")
     assert (pin(swarm), swarm.engine.starts) == ("", [])
     assert swarm.deploy(entry | {"labels": {KEEP: kept}}) == "silent"
@@ -251,7 +251,7 @@ def test_no_run_drives_a_database_from_a_paused_node(swarm):
     loose_on_node2(swarm, FREE_DB | {"secrets": [{"source": "pw"}]})
     swarm.run("nodes", nodes=[{"id": swarm.node("node2"), "availability": "pause"}])
     for outcome in (swarm.deploy(RESTART), swarm.run("secrets", secrets=[{"name": "pw", "content": "new"}])):
-        assert outcome.startswith("refused: service db: its volume db is on node2, where it cannot run")
+        assert outcome.startswith("refused: service db: it could no longer run on node2, which has its volume db")
 
 
 def test_a_database_with_this_pin_waits_for_a_drained_node_and_blocks_its_removal(swarm):

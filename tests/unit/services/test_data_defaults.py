@@ -72,7 +72,7 @@ def test_an_update_does_not_drop_an_anonymous_volume(swarm):
     entry = WEB | anonymous("/data")
     swarm.create(entry)
     assert swarm.deploy(entry | {"labels": {"team": "shop"}}) == "silent"
-    assert_refused(swarm.deploy(entry | {"image": "web:2"}), "its files in /data are in an anonymous volume")
+    assert_refused(swarm.deploy(entry | {"image": "web:2"}), "files in /data, because they are in an anonymous volume")
     assert_refused(swarm.deploy(WEB | mount("data", "/data")), f"{ABANDON}=/data")
     assert swarm.deploy(WEB | mount("data", "/data") | {"labels": {ABANDON: "/data"}}) == "silent"
 
@@ -135,15 +135,15 @@ def test_a_default_pin_on_several_replicas_is_a_fault(swarm):
 def test_abandon_counts_once(swarm):
     label = {"labels": {ABANDON: PGDATA}}
     assert swarm.deploy(DB) == swarm.deploy(DB | mount("new") | label) == "silent"
-    assert_refused(swarm.deploy(DB | mount("nwe") | label), "Its present value is from an earlier change")
-    assert_refused(swarm.deploy(DB | mount("nwe") | {"labels": {ABANDON: f"{PGDATA},other"}}), "without these files")
+    assert_refused(swarm.deploy(DB | mount("nwe") | label), "`abandon` is from an earlier change")
+    assert_refused(swarm.deploy(DB | mount("nwe") | {"labels": {ABANDON: f"{PGDATA},other"}}), "without its database")
     assert swarm.deploy(DB | mount("third") | {"labels": {ABANDON: f"{PGDATA},2027-01-08"}}) == "silent"
 
 
 def test_the_hostname_in_abandon_counts_once(swarm):
     label = {"labels": {ABANDON: "node2,node3"}}
     assert swarm.deploy(DB) == swarm.deploy(DB | on("node3") | label) == "silent"
-    assert_refused(swarm.deploy(DB | on("node1") | label), "is on node3")
+    assert_refused(swarm.deploy(DB | on("node1") | label), "no longer run on node3")
 
 
 @pytest.mark.parametrize("image", ["web:1", "web:3"], ids=["revert", "hotfix"])
@@ -161,7 +161,7 @@ def test_a_failed_release_opens_only_the_way_to_the_data_of_the_one_before(swarm
     swarm.engine.managed().failing["postgres:17.1"] = 1
     failed = entry | mount("new") | on("node3") | {"image": "postgres:17.1", "labels": {ABANDON: "db,node2"}}
     assert swarm.deploy(failed, wait_timeout=20).startswith("failed")
-    assert_refused(swarm.deploy(entry | mount("bd")), "without these files")
+    assert_refused(swarm.deploy(entry | mount("bd")), "without its database")
     assert swarm.deploy(entry) == "silent" and swarm.homes() == {"db": "node2"}
 
 

@@ -76,8 +76,8 @@ def swarm(run_module: Runner) -> Swarm:
     return Swarm(run_module)
 
 
-SECOND_SERVER = "refused", "starts a second database server"
-WITHOUT_FILES = "refused", "starts without these files"
+SECOND_SERVER = "refused", "would start a second database server"
+WITHOUT_FILES = "refused", "start without its database"
 TWO_WRITERS = "refused", "an old and a new task can write"
 SILENT = "silent", ""
 CASES = {
@@ -95,20 +95,20 @@ CASES = {
     "uploads": (WEB, OVERLAP, TWO_WRITERS),
     "uploads with the label": (WEB, OVERLAP | {"labels": {CONCURRENT: "/data"}}, SILENT),
     "database with the label": (DB, OVERLAP | {"labels": {CONCURRENT: "db"}}, SILENT),
-    "only the order": (DB, START_FIRST, ("refused", "an update starts a second")),
+    "only the order": (DB, START_FIRST, ("refused", "an update would start a second")),
     "no change": (DB | START_FIRST, {}, SILENT),
-    "order of rollbacks": (DB, NEW_ENV | {"rollback_config": {"order": "start-first"}}, ("refused", "a rollback starts a second")),
+    "order of rollbacks": (DB, NEW_ENV | {"rollback_config": {"order": "start-first"}}, ("refused", "a rollback would start a second")),
     "corrected order": (DB | START_FIRST, NEW_ENV | {"update_config": {"order": "stop-first"}}, SILENT),
-    "second replica": (DB, {"replicas": 2}, ("refused", "several database servers")),
-    "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "several database servers")),
+    "second replica": (DB, {"replicas": 2}, ("refused", "2 database servers would write")),
+    "second replica elsewhere": (FREE_DB, {"replicas": 2}, ("refused", "2 database servers would write")),
     "a volume for each slot": (DB | mount("db{{.Task.Slot}}"), {"replicas": 2}, SILENT),
-    "second writer of uploads": (WEB, {"replicas": 2}, ("refused", "several write")),
+    "second writer of uploads": (WEB, {"replicas": 2}, ("refused", "several of its 2 tasks could write")),
     "cluster on a plugin": (
         FREE_DB | mount("db", driver="zfs") | {"replicas": 3, "labels": {CONCURRENT: "db"}},
         NEW_ENV | {"labels": {}},
         SILENT,
     ),
-    "replicas that can spread": (WEB | {"placement": {}, "pinned": False}, {"replicas": 2}, ("refused", "each of its 2 tasks")),
+    "replicas that can spread": (WEB | {"placement": {}, "pinned": False}, {"replicas": 2}, ("refused", "its 2 tasks on different nodes")),
     "uploads for two tasks": (WEB | {"placement": {}}, {"replicas": 2, "pinned": True, "labels": {CONCURRENT: "uploads"}}, SILENT),
     "logs with start-first": (WEB | mount("/var/log/web", "/log"), OVERLAP, SILENT),
     "no replica": (DB, {"replicas": 0}, SILENT),
@@ -136,7 +136,7 @@ CASES = {
     "mount on an empty folder": (WEB, THUMBS | {"labels": {ABANDON: "/data/thumbs"}}, SILENT),
     "other node": (WEB, on("node3"), ("refused", "move_volume_service=db")),
     "abandoned node": (WEB, on("node3") | {"labels": {ABANDON: "node2"}}, SILENT),
-    "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("refused", "is on node2")),
+    "other node while stopped": (WEB | {"replicas": 0}, on("node3"), ("refused", "no longer run on node2")),
     "other node with a folder": (WEB | mount("/var/log/web", "/log"), on("node3"), SILENT),
     "other node with a share": (DB | mount("db", **NFS), on("node3"), SILENT),
     "wider constraint": (DB, {"placement": {"constraints": ["node.role == worker"]}}, SILENT),
@@ -157,9 +157,9 @@ def test_change_of_a_service(swarm: Swarm, case: str, exact: bool) -> None:
     ("entry", "text", "labels"),
     [
         (FREE_DB | {"mounts": []}, "on no named volume", {"meshwork.swarm.disposable": PGDATA}),
-        (FREE_DB | mount("db", "/var/lib/postgresql"), "is mounted at /var/lib/postgresql, but", {"meshwork.swarm.disposable": PGDATA}),
+        (FREE_DB | mount("db", "/var/lib/postgresql"), "at /var/lib/postgresql does not contain", {"meshwork.swarm.disposable": PGDATA}),
         (DB | START_FIRST, "second database server", {CONCURRENT: "db"}),
-        (WEB | {"placement": {}, "replicas": 2}, "each of its 2 tasks", {"meshwork.swarm.disposable": "uploads"}),
+        (WEB | {"placement": {}, "replicas": 2}, "its 2 tasks on different nodes", {"meshwork.swarm.disposable": "uploads"}),
     ],
 )
 def test_new_service_needs_the_label_of_its_refusal(swarm: Swarm, entry: dict[str, Any], text: str, labels: dict[str, str]) -> None:
@@ -218,7 +218,7 @@ def test_database_that_a_move_has_stopped_keeps_its_data_folder(swarm: Swarm) ->
     (service,) = swarm.engine.managed().services.values()
     service["Spec"]["Labels"]["io.meshwork.swarm.stopped"] = '{"replicas": 1}'
     outcome = swarm.deploy(DB | {"env": {"PGDATA": f"{PGDATA}/new"}})
-    assert outcome.startswith("refused") and "without these files" in outcome
+    assert outcome.startswith("refused") and "without its database" in outcome
 
 
 def test_volume_that_the_hosts_define_as_a_share_follows_the_service(swarm: Swarm) -> None:
@@ -369,7 +369,7 @@ def test_label_of_a_node_does_not_drive_a_service_from_its_data(swarm: Swarm) ->
     label("node2")
     swarm.create(FREE_DB | {"placement": {"constraints": ["node.labels.db == yes"]}})
     outcome = label("node3")
-    assert outcome.startswith("refused") and "service db: its volume db is on node2" in outcome, outcome
+    assert outcome.startswith("refused") and "service db: " in outcome and "run on node2" in outcome and "its volume db" in outcome, outcome
     assert label("node3", accept_data_loss=["db"]) == "silent"
 
 
@@ -380,7 +380,7 @@ def test_a_label_that_leaves_a_pinned_database_without_a_node(swarm: Swarm) -> N
     label("yes")
     swarm.create(FREE_DB | {"pinned": True, "placement": {"constraints": ["node.labels.db == yes"]}})
     outcome = label("no")
-    assert outcome.startswith("refused") and "It is pinned there, so it stops" in outcome, outcome
+    assert outcome.startswith("refused") and "it would stop" in outcome and "It is pinned there" in outcome, outcome
     assert label("no", accept_data_loss=["db"]) == "silent"
 
 
@@ -394,4 +394,4 @@ def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, 
     monkeypatch.setattr(swarm.engine, "get", lambda path, query=None: [earlier] if path == "/tasks" else get(path, query))
     result = swarm.run_module("services", swarm.engine, {"services": [DB | change]}, check=True)
     assert ("refused" if result["failed"] else "silent") == kind
-    assert ("without these files" in result.get("msg", "")) == result["failed"]
+    assert ("start without its database" in result.get("msg", "")) == result["failed"]

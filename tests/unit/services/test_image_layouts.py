@@ -39,12 +39,15 @@ def server(image: str, target: str) -> dict[str, Any]:
 def test_database_beside_its_volume(swarm: Swarm, image: str, target: str, folder: str) -> None:
     swarm.engine.images["ours:1"] = {"Id": "sha256:1", "Config": OWN_IMAGE}
     entry = server(image, target)
-    both_paths = f"service db: volume db is mounted at {target}, but the database is in {folder},"
-    assert swarm.deploy(entry).startswith(f"refused: {both_paths}")
+    both_paths = f"is in {folder}, on no named volume. The mount of volume db at {target} "
+    outcome = swarm.deploy(entry)
+    assert outcome.startswith("refused: service db: ") and both_paths in outcome and "Mount a volume at" in outcome
     swarm.create(entry)
-    assert both_paths in swarm.deploy(entry)
+    outcome = swarm.deploy(entry)
+    assert "service db: " in outcome and both_paths in outcome
     assert swarm.deploy({"name": "db", "replicas": 1}) == "silent"
-    assert swarm.deploy(entry | NEW_ENV).startswith(f"refused: {both_paths}")
+    outcome = swarm.deploy(entry | NEW_ENV)
+    assert outcome.startswith("refused: service db: ") and both_paths in outcome and "Save a dump first" in outcome
     assert swarm.deploy(server(image, folder)).startswith("refused")
     assert swarm.deploy(server(image, folder) | {"labels": {ABANDON: folder}}) == "silent"
 
@@ -86,18 +89,18 @@ def test_drain_does_not_delete_a_database_beside_its_volume(swarm: Swarm) -> Non
 @pytest.mark.parametrize(
     ("image", "target", "change", "text"),
     [
-        ("bitnami/postgresql:16", "/bitnami/postgresql", {"image": "postgres:16"}, f"looks in {PGDATA}"),
-        ("bitnami/mongodb:7", "/bitnami/mongodb", {"image": "mongo:7"}, "looks in /data/db"),
-        ("bitnami/mariadb:11", "/bitnami/mariadb", {"image": "mariadb:11"}, "looks in /var/lib/mysql"),
-        ("linuxserver/mariadb:11", "/config", {"image": "mariadb:11"}, "starts without these files"),
+        ("bitnami/postgresql:16", "/bitnami/postgresql", {"image": "postgres:16"}, f"expects the database in {PGDATA}"),
+        ("bitnami/mongodb:7", "/bitnami/mongodb", {"image": "mongo:7"}, "expects the database in /data/db"),
+        ("bitnami/mariadb:11", "/bitnami/mariadb", {"image": "mariadb:11"}, "expects the database in /var/lib/mysql"),
+        ("linuxserver/mariadb:11", "/config", {"image": "mariadb:11"}, "start without its database"),
         ("postgres:17", PGDATA, {"image": "postgres:18"}, "Upgrade PostgreSQL"),
         ("postgres:16", PGDATA, {"image": "postgres:17", "labels": {ABANDON: "db"}}, "Upgrade PostgreSQL"),
         ("postgres:17", PGDATA, server("postgres:18", HOME), "Upgrade PostgreSQL"),
         ("postgres:17", PGDATA, {"image": "postgres:latest"}, "PostgreSQL 18 or newer"),
-        ("postgres:16.4-alpine", PGDATA, {"image": "postgis/postgis:17-3.5"}, "is of PostgreSQL 16"),
+        ("postgres:16.4-alpine", PGDATA, {"image": "postgis/postgis:17-3.5"}, "are from PostgreSQL 16"),
         ("timescale/timescaledb-ha:pg16", "/home/postgres/pgdata", {"image": "timescale/timescaledb-ha:pg17"}, "PostgreSQL 17"),
-        ("pgvector/pgvector:pg18", HOME, {"env": {"PGDATA": PGDATA}}, "starts without these files"),
-        ("postgres:latest", HOME, {"env": {"PGDATA": PGDATA}}, "starts without these files"),
+        ("pgvector/pgvector:pg18", HOME, {"env": {"PGDATA": PGDATA}}, "start without its database"),
+        ("postgres:latest", HOME, {"env": {"PGDATA": PGDATA}}, "start without its database"),
         ("pgvector/pgvector:pg18", HOME, {"env": {"PGDATA": f"{HOME}/18/docker"}}, ""),
         ("postgres:17.1", PGDATA, {"image": "pgvector/pgvector:0.8.0-pg17"}, ""),
         ("postgres:16", PGDATA, {"image": "pgautoupgrade/pgautoupgrade:17-alpine"}, ""),
@@ -115,7 +118,9 @@ def test_version_comes_from_the_image(swarm: Swarm) -> None:
     swarm.engine.images["ours:1"] = {"Id": "sha256:1", "Config": OWN_IMAGE}
     swarm.engine.images["ours:2"] = {"Id": "sha256:2", "Config": OWN_IMAGE | {"Env": [f"PGDATA={PGDATA}", "PG_MAJOR=18"]}}
     swarm.create(server("ours:1", PGDATA))
-    assert swarm.deploy(server("ours:2", PGDATA)).startswith("refused: service db: its database in volume db is of PostgreSQL 17")
+    outcome = swarm.deploy(server("ours:2", PGDATA))
+    assert outcome.startswith("refused: service db: ") and "volume db" in outcome
+    assert "from PostgreSQL 17" in outcome and "Keep version 17" in outcome
 
 
 def test_failed_upgrade_can_be_reverted(swarm: Swarm) -> None:

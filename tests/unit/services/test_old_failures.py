@@ -218,7 +218,7 @@ def test_a_drain_of_the_inventory_needs_consent_to_stop_a_service(swarm):
 
     refusal = swarm.drain(_site={"keeps_services": True})["msg"]
 
-    assert refusal.startswith("service cache: the drain of node2 stops it, because it is pinned to the node of its volume cache.")
+    assert refusal.startswith("service cache: the drain of node2 would stop it, because it is pinned to the node of its volume cache.")
     assert "swarm_allow_interruption=true" in refusal and "meshwork.swarm.disposable" in refusal
     assert swarm.node("node2")["Spec"]["Availability"] == "active"
     assert not swarm.drain(check=True)["failed"]

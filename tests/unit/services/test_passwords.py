@@ -28,7 +28,7 @@ def rotate(swarm, name, content):
 def test_consent_counts_for_one_new_secret(swarm):
     swarm.create(DB)
     outcome = rotate(swarm, "pw", "two")
-    assert outcome.startswith("refused: service db: POSTGRES_PASSWORD_FILE gets a new password")
+    assert outcome.startswith("refused: service db: ") and "POSTGRES_PASSWORD_FILE gets a new password" in outcome
     assert f"add pw-2 to the service label {LABEL}" in outcome
     swarm.create(DB | {"labels": {LABEL: "pw-2"}})
     assert rotate(swarm, "pw", "two") == "silent"

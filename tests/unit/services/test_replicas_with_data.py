@@ -70,7 +70,7 @@ def test_each_number_of_replicas_in_each_state(swarm, state, replicas, expected,
     reach(swarm, state, entry)
     run = (entry if way == "deploy" else {"name": "db"}) | {"replicas": replicas}
     if expected == AS_NEW:
-        expected = "each of its 3 tasks on another node"
+        expected = "its 3 tasks on different nodes"
     if expected == TOGETHER and kind == "database":
         expected = "is pinned by default. Run one replica"
     outcome = swarm.deploy(run)

@@ -47,7 +47,7 @@ def test_a_second_server_of_a_database_gets_no_advice_that_is_refused(swarm):
 
 def test_a_share_takes_only_one_database_server(swarm):
     assert swarm.deploy(FREE_DB | mount("db", **NFS)) == "silent"
-    assert_refused(scale(swarm, 2), "several database servers")
+    assert_refused(scale(swarm, 2), "2 database servers would write")
 
 
 @pytest.mark.parametrize(("replicas", "outcome"), [(1, "refused"), (3, "silent")])
@@ -127,12 +127,12 @@ def test_scale_starts_no_second_server_on_a_database_again(swarm):
     swarm.create(DB)
     scale_with_cli(swarm, 3)
     assert scale(swarm, 1) == "silent"
-    assert_refused(scale(swarm, 3), "several database servers")
+    assert_refused(scale(swarm, 3), "3 database servers would write")
 
 
 def test_the_number_before_a_new_mount_is_no_earlier_number(swarm):
     assert swarm.deploy(WEB | on("node2") | {"replicas": 3}) == swarm.deploy(UPLOADS | on("node2") | {"replicas": 1}) == "silent"
-    assert_refused(scale(swarm, 3), "several write")
+    assert_refused(scale(swarm, 3), "several of its 3 tasks could write")
 
 
 @pytest.mark.parametrize(("change", "is_refused"), [({"force": True}, False), ({"replicas": 4}, False), ({"replicas": 6}, True)])

@@ -130,7 +130,7 @@ def test_a_database_does_not_leave_a_host_that_has_joined_with_another_role(swar
         del nodes[old["ID"]]
         swarm.engine.managed().tasks.clear()
     outcome = swarm.deploy(FREE_DB | ON_WORKERS)
-    assert outcome.startswith("refused") and "is on node2" in outcome, outcome
+    assert outcome.startswith("refused: service db: ") and "on node2" in outcome and "abandon=node2" in outcome, outcome
 
 
 def test_the_pin_stays_while_a_host_with_an_old_node_is_down(swarm):

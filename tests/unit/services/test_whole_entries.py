@@ -85,7 +85,7 @@ def recording(either, monkeypatch, tmp_path):
 
 
 def pasted(message):
-    lines = re.findall("`([^`]+)`", message.partition("To keep them")[2].partition("to the entry")[0])
+    lines = re.findall("`([^`]+)`", message.partition("To keep the settings")[2].partition("to the entry")[0])
     return yaml.safe_load("\n".join(lines))
 
 
@@ -265,7 +265,7 @@ def test_the_refusal_names_both_owners_and_only_what_would_go(either):
     full = {**WEB, "env": {"DEBUG": "hunter2", "TZ": "UTC"}, "publish": ["8081:8080", "7777:8080"], "user": "33"}
     assert descriptions(either.in_file(BLOG, full))
     message = either.in_file(SITE, {**full, "env": {"TZ": "CET"}, "publish": ["8081:9090"], "user": "34"})["msg"]
-    assert "the entry in the role blog has defined" in message and "the entry in the file site.yml would remove" in message
+    assert "The entry in the role blog owns" in message and "the entry in the file site.yml would remove" in message
     assert "env (DEBUG removed)" in message and "7777" in message
     assert not [kept for kept in ("TZ", "8081", "user", "hunter2") if kept in message]
 
@@ -293,7 +293,7 @@ def test_an_update_ends_an_earlier_takeover(recording):
     for file, entry in ((BLOG, FULL), (SITE, FULL), (BLOG, newer)):
         assert descriptions(recording.in_file(file, entry))
     assert not descriptions(recording.in_file(BLOG, newer))
-    assert "role blog has defined" in recording.in_file(SITE, WEB)["msg"]
+    assert "role blog owns" in recording.in_file(SITE, WEB)["msg"]
 
 
 def test_an_entry_without_an_owner_leaves_the_object_with_its_owner(recording):

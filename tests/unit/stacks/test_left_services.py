@@ -75,7 +75,7 @@ def test_files_outside_of_the_inventory_remove_no_service(shop, first):
     assert not shop.deploy("1")["failed"]
     del shop.services["worker"]
     shop.options["_stack_owners"] = {}
-    assert_asks(shop, "which have no owner")
+    assert_asks(shop, "files have no owner")
 
 
 def test_the_files_of_another_project_do_not_empty_a_stack(shop):
@@ -83,7 +83,7 @@ def test_the_files_of_another_project_do_not_empty_a_stack(shop):
     shop.services = {"blog": {"image": "blog:1"}}
     with pytest.raises(AssertionError):
         shop.deploy("1")
-    assert all("none of its present services" in problem for problem in shop.plans["stack_services"]["problems"])
+    assert all("none of the stack's current services" in problem for problem in shop.plans["stack_services"]["problems"])
     assert set(shop.running()) == {"web", "worker"}
     shop.entry["prune"] = True
     assert not shop.deploy("1")["failed"] and set(shop.running()) == {"blog"}
@@ -131,7 +131,7 @@ def test_the_files_take_nothing_from_a_service_of_the_cli_without_consent(shop):
     with pytest.raises(AssertionError):
         shop.deploy("1")
     (problem,) = shop.plans["stack_services"]["problems"]
-    assert "would remove settings from its env (A removed)." in problem and "b-value" not in problem
+    assert "would remove settings of this service: env (A removed)." in problem and "b-value" not in problem
     shop.entry["prune"] = True
     assert "A removed" in str(shop.deploy("1")["steps"])
 

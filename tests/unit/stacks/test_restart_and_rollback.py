@@ -266,7 +266,7 @@ def test_a_rollback_that_would_part_a_database_from_its_data_changes_nothing(app
     labels = {"meshwork.swarm.abandon": "app_db"}
     app.services["db"].update(volumes=["new:/var/lib/postgresql/data"], deploy={"labels": labels})
     assert not app.deploy(APP_IMAGE="app:2")["failed"]
-    assert "its database is in volume app_new" in app.rollback()["msg"]
+    assert "its database, which is in volume app_new" in app.rollback()["msg"]
     assert app.images()["web"] == "app:2"
 
 

@@ -45,7 +45,7 @@ def test_a_run_without_the_variable_is_refused(app, options, value, place):
     deploy_with(app, RELEASE=value)
     spec = app.service("worker")["Spec"]
     message = app.deploy()["msg"]
-    assert f"service app_worker: the variable RELEASE is not set, so its {place} would lose" in message
+    assert f"service app_worker: its {place} would change" in message and "RELEASE is not set" in message
     assert "Set RELEASE in the environment" in message
     assert PASSWORD not in message + app.records()
     assert app.service("worker")["Spec"] == spec
@@ -59,7 +59,9 @@ def test_a_content_does_not_return_to_its_value_in_the_env_file(app, tmp_path, k
     app.services["worker"][kind] = ["mail"]
     deploy_with(app)
     deploy_with(app, MAIL_KEY=PASSWORD)
-    assert f"service app_worker: the variable MAIL_KEY is not set, so its {kind} would lose" in app.deploy()["msg"]
+    message = app.deploy()["msg"]
+    assert f"service app_worker: its {kind} would change" in message and "MAIL_KEY is not set" in message
+    assert "Set MAIL_KEY in the environment" in message
 
 
 def test_a_default_that_comes_later_does_not_replace_a_required_value(app):
@@ -124,4 +126,5 @@ def test_a_deploy_of_another_service_remembers_the_variables_of_all(app):
     del app.env["RELEASE"]
     app.services["web"]["user"] = "nobody"
     deploy_with(app, RELEASE="7")
-    assert "service app_worker: the variable RELEASE is not set" in app.deploy()["msg"]
+    message = app.deploy()["msg"]
+    assert "service app_worker: " in message and "RELEASE is not set" in message and "Set RELEASE in the environment" in message

@@ -147,7 +147,7 @@ def stopped_services(nodes: Sequence[Item], services: Sequence[Service], away: A
             )
         if has_auto_pin(service.spec):
             fix = read_only_first(possible_settings(service.spec), fix)
-        yield Problem(f"service {service.name}", f"the drain of {hosts} stops it, because {reason}", fix)
+        yield Problem(f"service {service.name}", f"the drain of {hosts} would stop it, because {reason}", fix)
 
 
 def newly_drained(plan: Plan[Nodes], requested: Collection[str]) -> list[Item]:

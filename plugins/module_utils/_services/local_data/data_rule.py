@@ -78,4 +78,4 @@ def _with_renewal(change: Change, risk: Risk) -> Risk:
     old = [entry for entry in label_entries(change.after, ABANDON_LABEL) if entry not in change.abandoned]
     if not old or ABANDON_LABEL not in risk.fix:
         return risk
-    return replace(risk, fix=f"{risk.fix}. Its present value is from an earlier change. To use it again, add a comma and today's date")
+    return replace(risk, fix=f"{risk.fix}. The label `abandon` is from an earlier change. To use it again, add a comma and today's date")

@@ -53,9 +53,9 @@ class DefaultPins(Homes):
         if is_database and bound and has_auto_pin(service.before):
             homes = [hostname(node) for node in self.bound_copies(service, bound)] or [named_node(bound)]
             if not set(homes) <= set(service.abandoned):
-                reason = f"`pinned: false` removes the pin of its database on {', '.join(homes)}. Docker can then start it empty elsewhere"
-                fix = f"Remove `pinned: false`, or its name from `unpinned`. To accept that, add the service label {ABANDON_LABEL}="
-                self.problems.append(Problem(service.item.where, reason, fix + ",".join(homes)))
+                reason = f"without its pin, Docker could start it on another node with an empty database. Its data is on {', '.join(homes)}"
+                fix = "Remove `pinned: false` (in a stack: its name in `unpinned`). To leave the data behind, add the service label "
+                self.problems.append(Problem(service.item.where, reason, f"{fix}{ABANDON_LABEL}={','.join(homes)}"))
                 return AUTO, bound
         if is_database and not bound and service.replicas == 1:
             # the history of its tasks still shows the copies that an earlier change has given up
@@ -77,8 +77,10 @@ class DefaultPins(Homes):
             return True
         has_data_there = bool(bound and state and service.current)
         if has_data_there:
-            reason = f"its data is on {named_node(bound)}, and only a service with one replica is pinned by default"
-            fix = f"To run all replicas there, set `pinned: true`. If all nodes have the same files, name the mount in {SHARED_LABEL}"
+            reason = (
+                f"its data on {named_node(bound)} would be missing on other nodes. Only a service with one replica is pinned by default"
+            )
+            fix = f"To run all replicas with the data, set `pinned: true`. If all nodes have the files, name the mount in {SHARED_LABEL}"
             if database_mounts(service.spec):
                 # several servers on one database are refused, also with a pin
                 fix = "Run one replica"
@@ -87,7 +89,7 @@ class DefaultPins(Homes):
                 self.problems.append(Problem(service.item.where, reason, read_only_first(settings, fix)))
             elif "image" in service.item.values and not self.rolls_back and not database_mounts(service.spec):
                 # another client has scaled it. That stops no `scale` and no rollback. A database has its own fault, which no pin mends
-                reason = f"all its {service.replicas} replicas run on one node, and write to the same files: {reason}"
+                reason = f"all its {service.replicas} replicas run on one node, {named_node(bound)}, and write to the same files"
                 self.faults.append(Problem(service.item.where, reason, read_only_first(settings, f"Set `replicas: 1`. {fix}")))
         return has_data_there
 

@@ -307,15 +307,15 @@ class Homes:
             places = ", ".join(map(name_and_hostname, others))
             reason = f"it runs on {name_and_hostname(running[0])} without the data that it had on {places}"
             fix = (
-                f"Name the copy to keep. To return, set the service label {KEEP_LABEL}={hostname(others[0])}. "
-                f"To stay, set it to {hostname(running[0])}"
+                f"To return to the earlier data, set the service label {KEEP_LABEL}={hostname(others[0])}. "
+                f"To keep the current data, set this label to {hostname(running[0])}"
             )
         if _has_old_answer(service):
-            fix += ". Its present value is from an earlier choice. To choose the same node again, add a comma and today's date"
+            fix += ". The value of the label is from an earlier choice. To choose the same node again, add a comma and today's date"
         if service.values.get("pinned") is False:
             fix += ". Also remove `pinned: false`"
         fix += f". No copy is deleted. If the data may be lost, name the mount in the label {DISPOSABLE_LABEL}"
-        fix += f". If all nodes have the same files, use {SHARED_LABEL}"
+        fix += f". If all nodes have the same files, name the mount in the label {SHARED_LABEL}"
         return Problem(service.item.where, reason, read_only_first(possible_settings(service.spec), fix))
 
     def check_unread_nodes(self, service: Subject) -> None:

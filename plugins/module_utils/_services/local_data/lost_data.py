@@ -68,8 +68,8 @@ def _other_mounts(change: Change, before: Document) -> Iterator[Risk]:
             yield from _other_database(change, data)
         elif moved and not change.belongs_to_server(data) and not _has_new_target(change, data):
             yield Risk(
-                f"after this change, it does not see the files that it has in {DATA} at {data.target}",
-                f"The files stay where they are. If that is intended, add the service label {ABANDON_LABEL}={SOURCE}",
+                f"it would no longer see its files in {DATA} at {data.target}",
+                f"Restore this mount. To leave the files behind, add the service label {ABANDON_LABEL}={SOURCE}. No file is deleted",
                 [data],
             )
 
@@ -104,29 +104,29 @@ def _other_database(change: Change, data: LocalData) -> Iterator[Risk]:
         return
     if major:
         yield Risk(
-            f"its database in {DATA} is of PostgreSQL {old.layout.major}. PostgreSQL {major} fails on it, or starts without these files",
-            f'Keep version {old.layout.major}, or load a dump into a new volume: see "Upgrade PostgreSQL" in docs/data/databases.md. '
-            f"With the new volume, add the service label {ABANDON_LABEL}={SOURCE}",
+            f"PostgreSQL {major} would fail, or start without its database. The files in {DATA} are from PostgreSQL {old.layout.major}",
+            f"Keep version {old.layout.major}. To change the version, load a dump into a new volume, and add the service label "
+            f'{ABANDON_LABEL}={SOURCE}. See "Upgrade PostgreSQL" in docs/data/databases.md',
             [data],
             certain=in_use,
         )
     elif is_downgrade:
         newer, older = (":".join(name_and_tag(image_of(files.spec))) for files in (old, new))
         yield Risk(
-            f"{newer} has used its database in {DATA}. {older} is an older major version, which can fail on these files or damage them",
+            f"{older} could fail on the database in {DATA}, or damage it. It is an older major version than {newer}, which used the files",
             f"Keep {newer}. To roll back only the other services, name them in `-e service=`. "
-            f"To return, load a dump into a new volume, and add the service label {ABANDON_LABEL}={SOURCE}",
+            f"To use {older}, load a dump into a new volume, and add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
         )
     elif not new.opens_files_of(old, data):
-        cause = "With the new mounts or data folder,"
+        cause = "The mounts or the data folder would change"
         keep = f"Keep the mount at {data.target} and the data folder"
         if new.layout.folder not in ("", old.layout.folder):
-            cause = f"The new image looks in {new.folder}, so"
+            cause = f"The new image expects the database in {new.folder}"
             keep = f"Keep the image and the mount at {data.target}"
         yield Risk(
-            f"its database is in {DATA}. {cause} it starts without these files",
+            f"it would start without its database, which is in {DATA}. {cause}",
             f"{keep}. If you have copied the data, or do not need it, add the service label {ABANDON_LABEL}={SOURCE}",
             [data],
             certain=in_use,
@@ -199,10 +199,12 @@ def anonymous_volumes(change: Change) -> Iterator[Risk]:
             continue
         disposable = f"If its files may be lost, add the service label {DISPOSABLE_LABEL}={target}"
         if target not in dropped:
-            yield Risk(f"{target} is an anonymous volume, so each update starts with an empty one", f"Give the volume a name. {disposable}")
+            yield Risk(
+                f"each update would lose its files, because {target} is an anonymous volume", f"Give the volume a name. {disposable}"
+            )
         elif target not in change.abandoned:
-            keep = f"To keep them, copy them into a named volume, mount that there, and add the label {ABANDON_LABEL}={target}"
-            yield Risk(f"its files in {target} are in an anonymous volume, and a new task gets an empty one", f"{disposable}. {keep}")
+            keep = f"To keep the files, copy them into a named volume. Mount it at {target}, and add the label {ABANDON_LABEL}={target}"
+            yield Risk(f"a new task would lose the files in {target}, because they are in an anonymous volume", f"{disposable}. {keep}")
 
 
 def loose_database(change: Change) -> Iterator[Risk]:
@@ -234,12 +236,12 @@ def _is_disposable(spec: Document, files: Files) -> bool:
 def _without_volume(change: Change, files: Files, loses: bool) -> Risk:
     fix = rescue(files.folder, files.right_target) if change.old.lacks_volume else f"Mount a volume at {files.right_target}"
     fix += f". If its data may be lost, add the service label {DISPOSABLE_LABEL}={files.folder}"
-    reason = f"the database is in {files.folder}, on no named volume. Each new task starts with an empty database"
+    reason = f"each new task would start with an empty database. The database is in {files.folder}, on no named volume"
     if not files.misplaced:
         return Risk(reason, fix)
     data = files.misplaced[0]
     certain = loses and change.runs
-    return Risk(f"{DATA} is mounted at {data.target}, but {reason}", fix, [data], certain)
+    return Risk(f"{reason}. The mount of {DATA} at {data.target} does not contain it", fix, [data], certain)
 
 
 def other_nodes(change: Change) -> Iterator[Risk]:
@@ -286,13 +288,13 @@ def spread_data(change: Change) -> Iterator[Risk]:
     fixes = [
         "Run one replica, or set `pinned` to keep all tasks on one node" if can_be_pinned else "Run one replica",
         f"If the data may be lost, add the service label {DISPOSABLE_LABEL}={SOURCE}",
-        f"If all nodes have the same files, use {SHARED_LABEL}",
+        f"If all nodes have the same files, name the mount in the label {SHARED_LABEL}",
     ]
     if any(_can_be_of_member(change, data) for data in spread):
         targets = ",".join(data.target for data in spread)
         cluster = f"If its servers replicate their data, add the service label {CONCURRENT_LABEL}={targets}"
         fixes.insert(0 if any(data.is_for_each_slot for data in spread) else 1, cluster)
-    reason = f"Docker can start each of its {change.tasks_after} tasks on another node, where {DATA} is empty or old"
+    reason = f"Docker could start its {change.tasks_after} tasks on different nodes, where {DATA} is empty or old"
     yield Risk(reason, _with_read_only(change, spread, ". ".join(fixes)), spread)
 
 
@@ -375,13 +377,13 @@ def _leaves_nodes(change: Change, before: Document, local: Sequence[LocalData], 
         accept = f"add {change.name} to nodes_accept_data_loss (in the module nodes: accept_data_loss)"
     if change.changes_nodes and is_pinned(before) and not change.suitable:
         return Risk(
-            f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. It is pinned there, so it stops",
-            f"First remove its other constraints. The playbook move_volume moves it with its data. To let it stop, {accept}",
+            f"it would stop, because it could no longer run on {_listed(names)}. It is pinned there, with its {_listed(local)}",
+            f"First remove its other constraints. To move it with its data, use the playbook move_volume. To let it stop, {accept}",
             certain=only_there,
         )
     return Risk(
-        f"its {_listed(local)} is on {_listed(names)}, where it cannot run after this change. On another node, the data is empty or old",
-        f"{fix}. To leave the data behind, {accept}. If all nodes have the data, name the mount in {SHARED_LABEL}",
+        f"it could no longer run on {_listed(names)}, which has its {_listed(local)}. On another node, the data is empty or old",
+        f"{fix}. To leave the data behind, {accept}. If all nodes have the data, name the mount in the label {SHARED_LABEL}",
         certain=only_there and change.starts_tasks and len(left) == len(change.homes),
     )
 

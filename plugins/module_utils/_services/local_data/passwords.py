@@ -89,6 +89,6 @@ def _source_of(files: Files, path: str) -> str:
 
 def _risk(variable: str, consent: str) -> Risk:
     return Risk(
-        f"{variable} gets a new password, but the database keeps its old one, so its clients are locked out",
-        f"If it differs, first change it in the running server. Then add {consent} to the service label {PASSWORD_LABEL}",
+        f"its clients would be locked out. {variable} gets a new password, but the database keeps the old password",
+        f"First make sure that the running server has the new password. Then add {consent} to the service label {PASSWORD_LABEL}",
     )

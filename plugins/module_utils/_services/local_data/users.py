@@ -75,7 +75,8 @@ def splits(pinned: Collection[str], users: Users) -> Iterator[tuple[tuple[str, s
         if (one.name in pinned or other.name in pinned) and all(user.is_bound or not user.is_job for user in (one, other)):
             where = f"services {one.name} on {name_and_hostname(one.home)}, {other.name} on {name_and_hostname(other.home)}"
             fix = (
-                f"Let the constraints of both allow one node, copy the files there, and give the service on the other node the label "
-                f"{ABANDON_LABEL}=HOSTNAME_OF_THAT_NODE. If they need not share the files, give one the label {DISPOSABLE_LABEL}={volumes}"
+                "Choose one node that the constraints of both services allow. Copy the files there. "
+                f"Give the service that must move the label {ABANDON_LABEL}=HOSTNAME_OF_ITS_OLD_NODE. "
+                f"If they need not share the files, give one service the label {DISPOSABLE_LABEL}={volumes}"
             )
             yield (one.name, other.name), Problem(where, f"they mount {volumes}, but each node has its own files under this name", fix)

@@ -63,9 +63,9 @@ def _database_starts_first(change: Change, data: LocalData) -> Iterator[Risk]:
         is_new = dig(change.old.spec, (section, "Order")) != "start-first"
         if dig(change.after, (section, "Order")) == "start-first" and (is_used or is_new):
             yield Risk(
-                f"with the order start-first, {event} starts a second database server while the first one writes to {DATA}. "
+                f"with the order start-first, {event} would start a second database server while the first writes to {DATA}. "
                 "That can destroy the data",
-                f"Set `{option}.order: stop-first`, which alone replaces no task. {_ALLOW_WRITERS}",
+                f"Set `{option}.order: stop-first`. This setting replaces no task. {_ALLOW_WRITERS}",
                 [data],
                 certain=is_used,
             )
@@ -76,8 +76,8 @@ def _more_databases(change: Change, data: LocalData) -> Iterator[Risk]:
     is_known = change.tasks_before > 1 and change.tasks_after <= (change.known_tasks or 0)
     if _crowds(change, data) and change.tasks_after > change.tasks_before and not is_known:
         yield Risk(
-            f"with {change.tasks_after} tasks, several database servers write to {DATA} at once. That can destroy the data",
-            f"Run one task, or give each its own volume. {_ALLOW_WRITERS}",
+            f"{change.tasks_after} database servers would write to {DATA} at once. That can destroy the data",
+            f"Run one task, or give each task its own volume. {_ALLOW_WRITERS}",
             [data],
             certain=True,
         )
@@ -138,8 +138,8 @@ def _database_of_two_services(change: Change, data: LocalData) -> Iterator[Risk]
         if change.before and not same_files and change.name != other["Name"]:
             continue
         yield Risk(
-            f"a new task can start on the database in {DATA} while a task of service {other['Name']} still writes to it",
-            f"Use another volume, or first scale {other['Name']} to 0 or remove it, in a run of its own. {_ALLOW_WRITERS}",
+            f"a new task could open the database in {DATA} while service {other['Name']} still writes to it",
+            f"Use another volume. Or first stop {other['Name']} in a separate run: scale it to 0, or remove it. {_ALLOW_WRITERS}",
             [data],
             certain=same_files and new.runs_server,
         )
@@ -182,7 +182,7 @@ def _two_writers(change: Change, data: LocalData) -> Iterator[Risk]:
         )
     elif change.tasks_before == 1 and _crowds(change, data):
         yield Risk(
-            f"with {change.tasks_after} tasks, several write to {DATA} at once",
+            f"several of its {change.tasks_after} tasks could write to {DATA} at once",
             read_only_first([data], f"Run one task. {_ALLOW_WRITERS}"),
             [data],
         )

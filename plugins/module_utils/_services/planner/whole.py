@@ -112,7 +112,7 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
     if service.name not in requested.unasked:
         return []
     stack = stack_of(service.document)
-    reason = f"it is not in the files of stack {stack}"
+    reason = f"the run would remove it, because it is not in the files of stack {stack}"
     if requested.unasked[service.name] == INCOMPLETE:
         return [Problem(f"service {service.name}", reason, MEND_INVENTORY)]
     definer, earlier = Definer.parse(requested.unasked[service.name]), _earlier(service, found)
@@ -120,19 +120,19 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
         return []
     data = [str(each) for each in left_data(service.document["Spec"], remaining, found.nodes, found.data.storage)]
     if requested.unasked[service.name] == BY_PROFILE:
-        reason = f"no active profile of stack {stack} has it"
+        reason = f"the run would remove it, because no active profile of stack {stack} has it"
     elif data:
-        reason += f", and has local data in {', '.join(data)}, which stays on its node"
+        reason += f". It has local data in {', '.join(data)}. The data would stay on its node"
     elif not definer.owner:
-        reason += ", which have no owner, and can be only a part of the stack"
+        reason += ". These files have no owner, so they may be only a part of the stack"
     elif earlier.kind == PART:
-        reason += ", and an entry with `prune: false` has deployed it, which can be in another inventory"
+        reason += ". An entry with `prune: false` deployed it. That entry may be in another inventory"
     elif not earlier.owner:
-        reason += ", and has no owner yet, as after `docker stack deploy`"
+        reason += ". The service has no owner yet, as after `docker stack deploy`"
     elif not definer.owns(earlier):
-        reason += f" in the {definer.owner}, and the {earlier} has defined it"
+        reason += f" in the {definer.owner}. The {earlier} owns the service"
     elif all(other.name in requested.unasked for other in found.items if stack_of(other.document) == stack):
-        reason += ", which have none of its present services, and can be those of another project"
+        reason += ". These files have none of the stack's current services, so they may belong to another project"
     else:
         return []
     fix = f"To remove this service, run `docker service rm {service.name}`. To keep it, set `prune: false` in the entry of the stack"

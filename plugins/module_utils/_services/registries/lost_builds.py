@@ -38,7 +38,7 @@ class LostBuild:
         """
         nodes = list_names(self.lacking)
         loss = f"blocks its build {self.image} ({self.blocked})" if self.blocked else f"no longer has its build {self.image}"
-        reason = f"the registry {loss}, and no task runs it on {nodes}, so new tasks can fail there"
+        reason = f"new tasks could fail on {nodes}. The registry {loss}, and no task runs this build there"
         stack = stack_of(service)
         command = f"stack -e stack={stack}" if stack else f"service -e service={service['Spec']['Name']}"
         digest = f"write `image: {self.image.with_digest(self.newest)}` and deploy it"

@@ -52,6 +52,6 @@ def lost_values(service: str, recorded: Places, deploy: Deploy, changing: set[st
     for variable in deploy.unset:
         lost = ", ".join(sorted(changing.intersection(recorded.get(variable, ()))))
         if lost:
-            reason = f"the variable {variable} is not set, so its {lost} would lose the value that the last deploy had in its environment"
-            fix = f"Set {variable} in the environment, or in `env` of the stack. If it is no secret, `keep_env` keeps it for later runs"
+            reason = f"its {lost} would change, because the variable {variable} is not set. The last deploy had it in its environment"
+            fix = f"Set {variable} in the environment, or in `env` of the stack. If it is not secret, also add it to `keep_env`"
             yield Problem(f"service {service}", reason, fix)

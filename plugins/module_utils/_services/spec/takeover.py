@@ -118,15 +118,16 @@ def takeover_problems(where: str, noun: str, definer: Definer, earlier: Definer,
     if not losses:
         return []
     parts = [_lost_part(loss) for loss in losses]
-    effect = f"would remove settings from its {', '.join(part.change for part in parts)}"
+    effect = f"would remove settings of this {noun}: {', '.join(part.change for part in parts)}"
     if definer.kind == INCOMPLETE:
         return [Problem(where, f"the run {effect}", MEND_INVENTORY)]
-    history = f"the {earlier} has defined this {noun}" if earlier.owner else f"this {noun} has no owner yet"
-    reason = f"{history}, and the {definer} {effect}"
+    history = f"The {earlier} owns the {noun}" if earlier.owner else f"The {noun} has no owner yet"
+    reason = f"the {definer} {effect}. {history}"
     duration = " for one run" if definer.owner else ""
     if definer.is_stack:
         fix = (
-            f"To keep them, put them into the Compose file. To remove them, set `prune_settings: true` in the entry of the stack{duration}"
+            "To keep the settings, add them to the Compose file. "
+            f"To remove them, set `prune_settings: true` in the entry of the stack{duration}"
         )
         return [Problem(where, reason, fix)]
     options: Json = {}
@@ -136,7 +137,7 @@ def takeover_problems(where: str, noun: str, definer: Definer, earlier: Definer,
     lines = ", ".join(f"`{name}: {json.dumps(value)}`" for name, value in options.items())
     hidden = f" (`docker {noun} inspect` shows the hidden values)" if HIDDEN in lines else ""
     fix = (
-        f"To keep them, add {lines} to the entry{hidden}. To remove them, set `exact: true`{duration}. "
+        f"To keep the settings, add {lines} to the entry{hidden}. To remove them, set `exact: true`{duration}. "
         "To change only the options that the entry names, set `exact: false`"
     )
     return [Problem(where, reason, fix)]

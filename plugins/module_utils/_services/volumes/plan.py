@@ -196,8 +196,8 @@ def _difference(where: str, name: str, values: Mapping[str, Any], volume: Item) 
         return []
     if volume.where:
         return [Problem(where, f"volume {name} has other options in {volume.where}: {changes}", "Use the same options, or two names")]
-    fix = f"Use another name for the volume. Or save its data, remove what mounts it, and run `docker volume rm {name}`"
-    return [Problem(where, f"volume {name} exists with other options, and Docker would use it as it is: {changes}", fix)]
+    fix = f"Use another name for the volume. Or save its data, remove its services and containers, and run `docker volume rm {name}`"
+    return [Problem(where, f"volume {name} exists with other options, so Docker would ignore this change: {changes}", fix)]
 
 
 def _described(difference: Any) -> str:

@@ -99,7 +99,7 @@ def _problems(run: Run, entries: Sequence[Document], stacks: Sequence[Stack]) ->
         path = options[0].split(".") if options else []
         text = f"it belongs to stack {stack} ({_compose_place(run, stack, name, path)}), and this entry {reason}"
         place = where(_written(run, "services_list", name), *path)
-        yield located(place, f"service {name}: {text}. Each would undo the other. {fix}")
+        yield located(place, f"service {name}: {text}. The entry and the stack would undo each other's changes. {fix}")
 
 
 def undone_options(entry: Document, service: Document) -> list[str]:

@@ -131,8 +131,8 @@ def loose_databases(run: Run, plans: Mapping[str, Mapping[str, Json]]) -> dict[s
             continue
         where = f"service {database.service}"
         reason = (
-            f"its storage is mounted at {', '.join(database.misplaced)}, but the database is in {database.folder}, on no named volume. "
-            "Each new task starts with an empty database"
+            f"each new task would start with an empty database. The database is in {database.folder}, on no named volume. "
+            f"The mount at {', '.join(database.misplaced)} does not contain it"
         )
         problem = Problem(where, reason, rescue(database.folder, database.target))
         kind = "problems" if where in replaced else "faults"

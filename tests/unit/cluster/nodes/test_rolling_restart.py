@@ -94,20 +94,26 @@ def test_a_node_is_not_drained_if_that_is_not_requested_or_not_possible() -> Non
 
 
 @pytest.mark.parametrize(
-    ("hosts", "nodes", "message"),
+    ("hosts", "nodes", "loss"),
     [
-        (
-            [host("m1")],
-            [THREE[0]],
-            "m1: its Engine must be restarted for log-driver, and during the restart the swarm would have no manager. Run at least three "
-            "managers and start all of them, or set engine_allow_interruption: true.",
-        ),
+        ([host("m1")], [THREE[0]], "would have no manager"),
         (
             ALL,
             [*THREE[:2], node("m3", reachability="unreachable", state="down"), THREE[3]],
-            "m1: its Engine must be restarted for log-driver, and during the restart the swarm would lose its majority: 1 of 3 managers "
-            "reachable, a majority is 2. Run at least three managers and start all of them, or set engine_allow_interruption: true.",
+            "would lose its majority: 1 of 3 managers reachable, a majority is 2",
         ),
+    ],
+)
+def test_a_restart_that_costs_the_majority_is_refused(hosts: list[dict[str, Any]], nodes: list[dict[str, Any]], loss: str) -> None:
+    plan = restart_plan(hosts, nodes)
+    (problem,) = plan["problems"]
+    assert plan["restarts"] == [] and problem.startswith("m1: ") and loss in problem and "restart for log-driver" in problem
+    assert "Start all managers" in problem and "`engine_allow_interruption: true`" in problem
+
+
+@pytest.mark.parametrize(
+    ("hosts", "nodes", "message"),
+    [
         (
             [host("w1", live=False)],
             [],
@@ -135,9 +141,7 @@ def test_a_node_is_not_drained_if_that_is_not_requested_or_not_possible() -> Non
         ),
     ],
 )
-def test_a_restart_that_costs_the_majority_or_cannot_be_verified_is_refused(
-    hosts: list[dict[str, Any]], nodes: list[dict[str, Any]], message: str
-) -> None:
+def test_a_restart_that_cannot_be_verified_is_refused(hosts: list[dict[str, Any]], nodes: list[dict[str, Any]], message: str) -> None:
     plan = restart_plan(hosts, nodes)
     assert plan["restarts"] == [] and plan["problems"] == [message]
 

@@ -19,7 +19,7 @@ def inside(entry, kind, target):
 
 CASES = {
     "another path": (WEB, {"image": "web:2", **mount("pages", "/srv/data")}, ""),
-    "another volume": (WEB, mount("paegs", "/data"), "does not see the files"),
+    "another volume": (WEB, mount("paegs", "/data"), "no longer see its files"),
     "an abandoned volume": (WEB, mount("new", "/data") | {"labels": {ABANDON: "pages"}}, ""),
     "an old consent": (WEB | {"labels": {ABANDON: "/data"}}, mount("paegs", "/data"), "from an earlier change"),
     "an anonymous volume inside": (WEB, inside(WEB, "volume", "/data/images"), "hides any files"),
@@ -29,7 +29,7 @@ CASES = {
     "a password in place of its file": (DB | {"env": {"POSTGRES_PASSWORD_FILE": "/password"}}, NEW_PASSWORD, "gets a new password"),
     "a changed password": (DB, NEW_PASSWORD | {"labels": {"meshwork.swarm.password-changed": "2027-01-08"}}, ""),
     "a minor version": (DB, {"image": "postgres:16.9"}, ""),
-    "a major version": (DB, {"image": "postgres:17"}, "is of PostgreSQL 16"),
+    "a major version": (DB, {"image": "postgres:17"}, "are from PostgreSQL 16"),
 }
 
 
