@@ -104,7 +104,7 @@ def test_an_address_moves_within_5_seconds_after_a_power_failure(swarm: Machines
     task = swarm.curl(f"http://{AGENT}:9100/")
     answers = {True: [time.monotonic()], False: []}
     with polled(swarm, [9100], 1, 0.1, [AGENT]) as before:
-        time.sleep(1)
+        eventually(lambda: before.total - before.failed, bool, 30, "the holder answers")
         swarm.fault("kill", holder)
     try:
         while not answers[False] and time.monotonic() < answers[True][0] + 60:
@@ -138,12 +138,14 @@ def test_doctor_finds_an_address_on_two_hosts_or_on_none(swarm: Machines, play: 
 
 def test_an_address_leaves_a_broken_routing_mesh_and_a_drained_node(swarm: Machines, play: Ansible, figures: list[str]) -> None:
     (holder,) = holders(swarm, MESH)
-    # dockerd then accepts the connections itself, and never answers
-    swarm.shell(holder, "iptables -t nat -I DOCKER-INGRESS -j RETURN")
+    # from Engine 29.8 on, the ports of the routing mesh are in the chain DOCKER
+    chain = "DOCKER-INGRESS" if swarm.shell(holder, "iptables -t nat -S DOCKER-INGRESS", check=False) else "DOCKER"
+    # dockerd or docker-proxy then accepts the connections itself. The guard would take a bare RETURN for a rule of Docker
+    swarm.shell(holder, f"iptables -t nat -I {chain} -p tcp -j RETURN")
     try:
         eventually(lambda: holders(swarm, MESH), lambda found: len(found) == 1 and holder not in found, 30, "the address has moved")
     finally:
-        swarm.shell(holder, "iptables -t nat -D DOCKER-INGRESS -j RETURN")
+        swarm.shell(holder, f"iptables -t nat -D {chain} -p tcp -j RETURN")
     (holder,) = holders(swarm, AGENT)
     drain = json.dumps({"swarm_availability": f"{{{{ 'drain' if inventory_hostname == '{holder}' else 'active' }}}}"})
     with polled(swarm, [9100], 8, 0.1, [AGENT]) as agent:
