@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A swarm that the playbook of docs/start/roles.md has built refuses changes that would cut SSH or its own traffic."""
+"""A swarm that the single roles of docs/start/roles.md have built refuses changes that would cut SSH or its own traffic."""
 
 import json
 import os
@@ -46,9 +46,10 @@ def deploy(folder: Path, name: str, **service: Any) -> tuple[str, ...]:
 
 @pytest.fixture(scope="module")
 def own(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """The playbook of the manual."""
+    """The playbook of the manual with the single roles. The role site would only repeat the playbook site."""
     path = tmp_path_factory.mktemp("roles") / "own.yml"
-    path.write_text((CHECKOUT / "docs/start/roles.md").read_text().split("```yaml\n")[1].partition("```")[0])
+    section = (CHECKOUT / "docs/start/roles.md").read_text().split("\n## Single roles\n")[1]
+    path.write_text(section.split("```yaml\n")[1].partition("```")[0])
     return os.path.relpath(path, CHECKOUT / "playbooks")
 
 
