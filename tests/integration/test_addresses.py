@@ -9,9 +9,9 @@ Management uses eth0 (br0). The tests move the container traffic to eth1 (br1) a
 import json
 import re
 import threading
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -75,14 +75,12 @@ def workers_leave(cluster: Machines) -> None:
 
 def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     workers_leave(cluster)
-    began = time.time()
     run = ansible.playbook("site.yml", *MEMBERS).succeeded()
     joins = run.doing("join")
     assert sorted(result.host for result in joins) == cluster.workers
-    # the start times are in the journals of the nodes: the last module starts before the first one ends
-    line = f"journalctl --since @{began:.0f} --output json | grep join_token | head -1"
-    starts = [int(json.loads(text)["__REALTIME_TIMESTAMP"]) / 1e6 for text in cluster.everywhere(line, cluster.workers).values()]
-    assert max(starts) - min(starts) < min(result.seconds for result in joins)
+    # if the hosts joined one after the other, a whole join would lie between their new nodes
+    created = [datetime.fromisoformat(cluster.inspect("node", node)["CreatedAt"]).timestamp() for node in cluster.workers]
+    assert max(created) - min(created) < min(result.seconds for result in joins)
     longest, whole = max(result.seconds for result in joins), sum(result.seconds for result in joins)
     figures.append(f"{len(joins)} workers joined at once: the longest join took {longest:.1f} s, all of them {whole:.1f} s")
     assert sorted(node_list(cluster, cluster.manager)) == [
