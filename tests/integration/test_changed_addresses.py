@@ -107,7 +107,9 @@ def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansi
 
 
 def test_a_locked_manager_needs_its_key(swarm: Machines, ansible: Ansible) -> None:
-    key = swarm.shell("node1", "docker swarm update --autolock >/dev/null; sleep 5; docker swarm unlock-key -q").strip()
+    key = swarm.shell("node1", "docker swarm update --autolock >/dev/null; docker swarm unlock-key -q").strip()
+    header = "head -1 /var/lib/docker/swarm/certificates/swarm-node.key"
+    eventually(lambda: swarm.shell("node1", header), lambda line: "ENCRYPTED" in line, 60, "the manager encrypts its key")
     swarm.shell("node1", "ip address add 10.97.1.61/24 dev eth1")
     address = "swarm_address={{ '10.97.1.61' if inventory_hostname == 'node1' else 'eth1' }}"
     peers = swarm.everywhere("ipset save | sort")
