@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`docker stack deploy` and this collection manage the same stacks: what one has deployed, the other does not change."""
 
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -14,13 +15,23 @@ from stories.playing import Ansible, Run
 FILES = sorted((Path(__file__).parent / "stacks").glob("*.yml"))
 ON_NODE = "/root/story-stacks"
 DEPLOY = "docker stack deploy --detach=true --resolve-image never"
+LABELS = {
+    "volumes.yml": "meshwork.swarm.disposable: 'scratch,/anonymous'",
+    "external_volume.yml": "meshwork.swarm.disposable: /logs",
+    "ports.yml": "meshwork.swarm.untested-ports: '18443,19100'",
+}
+"""Without these labels of the service web, a deploy refuses the anonymous volume, adds pins, and fails for ports without a program."""
 
 
 @pytest.fixture
-def files_on_manager(cluster: Machines) -> Iterator[None]:
-    """The Compose files on the manager, for the docker CLI. Removes all stacks after the test."""
-    cluster.send(cluster.manager, FILES[0].parent, ON_NODE)
-    yield
+def folder(cluster: Machines, tmp_path: Path) -> Iterator[Path]:
+    """The Compose files with their labels. The manager has a copy for the docker CLI. Removes all stacks after the test."""
+    copy = shutil.copytree(FILES[0].parent, tmp_path / "stacks")
+    # with a second Compose file, the docker CLI would sort the mounts
+    for name, label in LABELS.items():
+        (copy / name).write_text((copy / name).read_text().replace("  web:\n", f"  web:\n    deploy: {{labels: {{{label}}}}}\n"))
+    cluster.send(cluster.manager, copy, ON_NODE)
+    yield copy
     remove_stacks(cluster)
 
 
@@ -33,8 +44,8 @@ def deploy_with_docker(machines: Machines) -> None:
     machines.shell(machines.manager, f"cd {ON_NODE} && " + " && ".join(lines), timeout=600)
 
 
-def deploy_with_ansible(machines: Machines, ansible: Ansible, check: bool = False) -> Run:
-    stacks: list[dict[str, Any]] = [{"name": stack(file), "files": [str(file)], "prune": True} for file in FILES]
+def deploy_with_ansible(machines: Machines, ansible: Ansible, folder: Path, check: bool = False) -> Run:
+    stacks: list[dict[str, Any]] = [{"name": stack(file), "files": [str(folder / file.name)], "prune": True} for file in FILES]
     return ansible.module(machines.manager, "stacks", {"stacks": stacks}, check=check, timeout=600).succeeded()
 
 
@@ -58,15 +69,13 @@ def tasks(machines: Machines) -> set[str]:
     return {line for line in machines.shell(machines.manager, shown).splitlines() if "story-job" not in line}
 
 
-@pytest.mark.usefixtures("files_on_manager")
-def test_stacks_of_docker_stay_unchanged(cluster: Machines, ansible: Ansible) -> None:
+def test_stacks_of_docker_stay_unchanged(cluster: Machines, ansible: Ansible, folder: Path) -> None:
     deploy_with_docker(cluster)
-    assert deploy_with_ansible(cluster, ansible, check=True).only.description == []
+    assert deploy_with_ansible(cluster, ansible, folder, check=True).only.description == []
 
 
-@pytest.mark.usefixtures("files_on_manager")
-def test_docker_replaces_no_task_of_our_stacks(cluster: Machines, ansible: Ansible) -> None:
-    assert deploy_with_ansible(cluster, ansible).only.changed
+def test_docker_replaces_no_task_of_our_stacks(cluster: Machines, ansible: Ansible, folder: Path) -> None:
+    assert deploy_with_ansible(cluster, ansible, folder).only.changed
     before = tasks(cluster)
     listed = cluster.shell(cluster.manager, "docker stack ls --format '{{.Name}}'").split()
     assert set(map(stack, FILES)) <= set(listed)
