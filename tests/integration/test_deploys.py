@@ -24,8 +24,8 @@ def removed(cluster: Machines) -> Iterator[None]:
     cluster.shell(cluster.manager, "docker service rm $(docker service ls --quiet --filter name=deploy-) || true")
 
 
-def deploy(cluster: Machines, ansible: Ansible, *services: dict[str, Any], check: bool = False, **options: Any) -> Run:
-    return ansible.module(cluster.manager, "services", {"services": services, **options}, check=check, timeout=400)
+def deploy(cluster: Machines, ansible: Ansible, *services: dict[str, Any], check: bool = False) -> Run:
+    return ansible.module(cluster.manager, "services", {"services": services}, check=check, timeout=400)
 
 
 def publishing(*ports: int, **options: Any) -> dict[str, Any]:
@@ -59,8 +59,7 @@ def test_wrong_target_port_fails_the_run_and_is_rolled_back(cluster: Machines, a
     deploy(cluster, ansible, publishing(8471, replicas=1)).succeeded()
     wrong = {"publish": [{"target_port": 81, "published_port": 8471}], "on_failure": "rollback", "failure_timeout": 5}
     entry = publishing(replicas=1, **wrong)
-    assert "allow_interruption: true" in deploy(cluster, ansible, entry).refused()
-    assert "port 8471 does not answer on node1 node2 node3" in deploy(cluster, ansible, entry, allow_interruption=True).refused()
+    assert "port 8471 does not answer on node1 node2 node3" in deploy(cluster, ansible, entry).refused()
     assert answering(cluster, 8471) == cluster.nodes
 
 
