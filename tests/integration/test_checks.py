@@ -23,17 +23,22 @@ chmod +x /app/cgi-bin/health
 exec httpd -f -p 8080 -h /app
 """
 """An application whose database accepts only the first password."""
-FLUSH = """
+CLOSING = f"""
 [Unit]
-After=meshwork-swarm-guard.service
+After=nftables.service meshwork-swarm-firewall.service meshwork-swarm-nftables.service
+Before=docker.service
 [Service]
-ExecStartPre=systemctl stop meshwork-swarm-guard
-ExecStart=/bin/sh -c "while sleep 1; do iptables -t nat -F DOCKER-INGRESS || iptables -t nat -F DOCKER; done"
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=iptables -w -t raw -I PREROUTING -p tcp --dport {PORT} -j DROP
+ExecStart=iptables -w -t raw -I OUTPUT -p tcp --dport {PORT} -j DROP
+ExecStop=iptables -w -t raw -D PREROUTING -p tcp --dport {PORT} -j DROP
+ExecStop=iptables -w -t raw -D OUTPUT -p tcp --dport {PORT} -j DROP
 [Install]
 WantedBy=multi-user.target
 """
-"""Stands for another program that owns the firewall, on a host without the guard."""
-UNIT = "/etc/systemd/system/story-flush.service"
+"""Stands for another program that closes the port at boot. After a flush of Docker's rules, docker-proxy would still serve it."""
+UNIT = "/etc/systemd/system/story-closing.service"
 SERVICES: dict[str, dict[str, Any]] = {
     "checked-web": {"publish": [f"{PORT}:8080"], "placement": {"constraints": ["node.role==manager"]}},
     "checked-api": {"networks": ["checked"], "placement": {"constraints": ["node.role==worker"]}},
@@ -100,11 +105,11 @@ def test_a_node_that_returns_with_a_dead_port_stops_the_reboot(swarm: Machines, 
     first, second = swarm.workers[:2]
     boot = "cat /proc/sys/kernel/random/boot_id"
     booted = swarm.shell(second, boot)
-    swarm.shell(first, f"cat > {UNIT} && systemctl enable story-flush", stdin=FLUSH)
+    swarm.shell(first, f"cat > {UNIT} && systemctl enable story-closing", stdin=CLOSING)
     try:
-        message = ansible.playbook("reboot.yml", "--limit", f"{first},{second}", timeout=900).refused()
+        message = ansible.playbook("reboot.yml", "--limit", f"{first},{second}", "-e", "reboot_wait_timeout=90", timeout=900).refused()
         assert first in message and f"port {PORT}/tcp" in message
         assert swarm.shell(second, boot) == booted
     finally:
-        swarm.shell(first, f"systemctl disable --now story-flush; rm {UNIT}; systemctl restart docker", timeout=180)
+        swarm.shell(first, f"systemctl disable --now story-closing; rm {UNIT}")
         ansible.playbook("reboot.yml", "--limit", first, timeout=900).succeeded()
