@@ -25,6 +25,8 @@ DB = {
     "publish": ["127.0.0.1:8601:8080"],
     "healthcheck": {"test": "test -e /www/index.html", "interval": "2s"},
 }
+CHANGED_DB = {**DB, "env": {"DRAIN": "0", "MESSAGE": "second"}}
+"""The entries come from `-e`, so they own nothing, and a later one may not omit this variable."""
 CLIENT = {**QUICK, "name": "story-client", "networks": ["story-net"], "restart": "always"}
 TUNED = {
     **QUICK,
@@ -120,11 +122,10 @@ def test_containers_run_as_defined(cluster: Machines, ansible: Ansible, deployed
 @pytest.mark.usefixtures("deployed")
 def test_a_changed_container_keeps_its_volumes_and_a_broken_one_is_rolled_back(cluster: Machines, ansible: Ansible) -> None:
     cluster.shell("node2", "docker exec story-db touch /data/kept /bound/kept /anonymous/kept /lost")
-    changed = {**DB, "env": {"DRAIN": "0", "MESSAGE": "second"}}
-    assert play(ansible, db=changed).succeeded().planned("containers") == ["recreate container story-db: env (MESSAGE added)"]
+    assert play(ansible, db=CHANGED_DB).succeeded().planned("containers") == ["recreate container story-db: env (MESSAGE added)"]
     found = cluster.shell("node2", "docker exec story-db ls /data/kept /bound/kept /anonymous/kept /lost", check=False)
     assert found.split() == ["/anonymous/kept", "/bound/kept", "/data/kept"]
-    message = play(ansible, db={**DB, "args": ["false"]}).refused()
+    message = play(ansible, db={**CHANGED_DB, "args": ["false"]}).refused()
     assert "has exited with code 1. The previous container is restored." in message
     eventually(lambda: answer(cluster), lambda text: "second" in text, 30, "the previous container answers")
 
@@ -142,22 +143,23 @@ def test_the_plan_finds_what_docker_would_ignore(cluster: Machines, ansible: Ans
             "placement": {"constraints": ["node.role==worker"]},
         },
     ]
-    run = play(ansible, others=[{**QUICK, "name": "story-foreign"}], swarm_services=services)
+    # a whole entry would first be refused for the restart policy that it replaces
+    run = play(ansible, db=CHANGED_DB, others=[{**QUICK, "name": "story-foreign", "exact": False}], swarm_services=services)
     different, missing, foreign = run.refused().splitlines()
     assert different.startswith("node3: service story-a: volume story-plain exists with other options")
     assert missing.startswith(f"node3: service story-b: the bind source {FOLDER}/www does not exist")
-    assert "this collection has not created the container, and it differs" in foreign
+    assert foreign.startswith("node3: ") and "story-foreign" in foreign
+    assert "has not created the container" in foreign and "`recreate: true`" in foreign
 
 
 @pytest.mark.usefixtures("deployed")
 def test_containers_move_with_a_replaced_network(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
-    db = {**DB, "env": {"DRAIN": "0", "MESSAGE": "second"}}
     cluster.shell(cluster.manager, f"docker service create -qd --no-resolve-image --name story-app --network story-net -e DRAIN=1 {IMAGE}")
     eventually(lambda: answer(cluster, "story-app"), bool, 60, "the service answers")
     before = cluster.inspect("container", "story-db", "node2")
     loop = "while [ ! -e /stop ]; do timeout 5 wget -q -O /dev/null http://db:8080/ && echo ok || echo lost; sleep 0.3; done"
     cluster.shell("node3", f"docker exec -d story-client sh -c '{loop} > /requests'")
-    run = play(ansible, db=db, swarm_networks=[{**NETWORK, "encrypted": True, "replace": "rolling"}]).succeeded()
+    run = play(ansible, db=CHANGED_DB, swarm_networks=[{**NETWORK, "encrypted": True, "replace": "rolling"}]).succeeded()
     requests = cluster.shell("node3", "docker exec story-client sh -c 'touch /stop; cat /requests'").split()
     figures.append(f"replacement with containers: {requests.count('lost')} of {len(requests)} requests lost in {run.seconds:.0f} s")
     assert "encrypted" in cluster.inspect("network", "story-net")["Options"]
