@@ -86,7 +86,10 @@ def test_a_service_that_was_broken_before_stops_no_other_change(cluster: Machine
     variables = {**inventory(folder, "1.4", FLAKY, {**WEB, "labels": {"v": "2"}}), "services_wait_timeout": 20}
     done = play(ansible, folder, "site", variables, "--tags", "services,stacks")
     assert "daily-flaky" in done.failures[0].message and done.returncode == 2, done.output
-    assert done.planned("services")[0] == "update service daily-web: labels (v added)"
-    assert "daily-flaky" in done.planned("services")[1] and done.plan["outcome"] == "incomplete"
+    takeover, update, wait = done.planned("services")
+    assert takeover == "take over service daily-flaky without a change"
+    assert update == "update service daily-web: labels (v added)"
+    assert wait.startswith("wait: service daily-flaky")
     assert cluster.inspect("service", "daily-web")["Spec"]["Labels"]["v"] == "2"
     answers(cluster, "1.4 kept")
+    assert done.plan["outcome"] == "incomplete"
