@@ -53,6 +53,8 @@ class Stack:
     """The services that no active profile has."""
     variables: Mapping[str, str | None] = field(default_factory=dict, repr=False, compare=False)
     """The variables that the files use, with their values."""
+    optional_files: Mapping[str, bool] = field(default_factory=dict, repr=False, compare=False)
+    """Whether each env file that may be missing exists, by its path from the first Compose file."""
 
 
 def convert_project(project: Project, read: ReadContent, ignored: Collection[str] = ()) -> Stack:
@@ -83,6 +85,7 @@ def convert_project(project: Project, read: ReadContent, ignored: Collection[str
         dependencies=_dependencies(project),
         inactive=tuple(f"{project.name}_{name}" for name in project.inactive),
         variables=project.variables,
+        optional_files=project.optional_files,
     )
 
 

@@ -34,6 +34,8 @@ class Texts:
         self._parse = parse
         self._texts: dict[str, str] = {}
         self._nodes: dict[str, list[YamlNode]] = {}
+        self.optional: dict[str, bool] = {}
+        """The files that may be missing, and whether each one exists."""
 
     def text(self, path: str, place: Place, required: bool = True) -> str:
         """Return the text of a file that `place` refers to. It is empty if the file is not required, and is missing or a folder."""
@@ -49,6 +51,12 @@ class Texts:
                 raise place.error(f"the file {path} cannot be read: {error.strerror or error}. {fix}.") from None
             place.tally.count(place, characters=len(self._texts[path]))
         return self._texts[path]
+
+    def optional_text(self, path: str, place: Place) -> str:
+        """Return the text of a file that may be missing."""
+        text = self.text(path, place, required=False)
+        self.optional[path] = path in self._texts
+        return text
 
     def nodes(self, there: Place, place: Place) -> list[YamlNode]:
         """Return the root nodes of the Compose file `there`, which `place` refers to."""
@@ -140,7 +148,10 @@ class Files:
         found: dict[str, str] = {}
         variables: Mapping[str, str] = ChainMap[str, Any](self.variables, environment)  # type: ignore[arg-type]
         for entry in entries:
-            text = self.texts.text(entry["path"], place, entry.get("required", True))
+            if entry.get("required", True) or entry.get("short"):
+                text = self.texts.text(entry["path"], place, entry.get("required", True))
+            else:
+                text = self.texts.optional_text(entry["path"], place)
             there = self.place(entry["path"])
             self.tally.count(there, text.count("\n") + text.count("$") + 1, len(text))
             earlier = set(found.items()) if there.file in self.tally.encrypted else None

@@ -68,6 +68,8 @@ class Project:
     """The services that no active profile has."""
     variables: Mapping[str, str | None] = field(default_factory=dict, repr=False, compare=False)
     """The variables that the files use, with their values."""
+    optional_files: Mapping[str, bool] = field(default_factory=dict, repr=False, compare=False)
+    """Whether each env file that may be missing exists, by its path from the first Compose file."""
 
     def message(self, path: str, text: str, accepted_by: str = "") -> Message:
         """Return a message about the option at a path, which any of the files can have."""

@@ -83,7 +83,8 @@ def build_project(
     check_shell_paths(services, defaults, variables, place)
     project = Project(variables[NAME], services, sections["networks"], sections["volumes"], sections["configs"], sections["secrets"])
     values = {variable: variables.get(variable) for variable in sorted(asked)}
-    return replace(project, doubts=doubts_in_use(project, tally), inactive=tuple(inactive), variables=values)
+    optional = {posixpath.relpath(path, files.folder): exists for path, exists in texts.optional.items()}
+    return replace(project, doubts=doubts_in_use(project, tally), inactive=tuple(inactive), variables=values, optional_files=optional)
 
 
 def _check_lost_defaults(files: Files, dotenv: Place, uses_profiles: bool) -> None:

@@ -16,6 +16,7 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json
 from ...module_utils._services.planner.fingerprints import differing, places
 from ...module_utils._services.releases.history import Deploy
+from ...module_utils._services.releases.shell_variables import OPTIONAL_FILE
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 from .._runtime.known_secrets import learn_stack
@@ -42,6 +43,8 @@ OF_EACH_SHELL = (
 """No user sets these for a deploy."""
 type Load = Callable[[Mapping[str, str]], Stack]
 """Loads the files of a stack with these variables."""
+type LoadWithout = Callable[[str, Mapping[str, str]], Stack]
+"""The same, as if this env file were missing."""
 
 
 def last_deploy_of(stack: str, releases: Document, explicit: Sequence[str] = ()) -> Json:
@@ -50,7 +53,7 @@ def last_deploy_of(stack: str, releases: Document, explicit: Sequence[str] = ())
     return {**of_stack, "jobs": releases.get("jobs", {}), "set": list(explicit)}
 
 
-def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, str], load: Load) -> Stack:
+def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, str], load: Load, load_without: LoadWithout) -> Stack:
     """Load a stack with the variables of its entry, of the `shell` and of its last deploy. Raises SwarmError."""
     last = entry.get(LAST_DEPLOY) or {}
     names = entry.get("keep_env") or ()
@@ -84,9 +87,18 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     users = {name: _users(stack, name, value, load_with) for name, value in values.items()}
     public = [name for name in values if any({"image", "replicas"}.intersection(found) for found in users[name].values())]
     of_shell = [name for name in stack.variables if name in shell and name not in (*env, *names, "HOME")]
+    unset = [name for name in stack.variables if name not in variables]
+    taken = _places_of_shell(stack, of_shell, variables, load)
+    for file, exists in stack.optional_files.items():
+        if not exists:
+            unset.append(OPTIONAL_FILE + file)
+            continue
+        # a stack that is invalid without the file has its own message then
+        with suppress(SwarmError):
+            for service, paths in _changed_places(stack, load_without(file, variables)).items():
+                taken.setdefault(service, {})[OPTIONAL_FILE + file] = paths
     # a variable without a default has its own message
-    unset = [] if stack.problems else [name for name in stack.variables if name not in variables]
-    deploy = replace(deploy, public=public, of_shell=_places_of_shell(stack, of_shell, variables, load), unset=unset)
+    deploy = replace(deploy, public=public, of_shell=taken, unset=[] if stack.problems else unset)
     notes = [_note(stack.name, deploy, name, env, name in earlier) for name in deploy.inherited if name in last.get("kept", {})]
     return _with_completed_jobs(_with_deploy(stack, replace(deploy, notes=notes), users), last.get("jobs", {}), deploy, load_with)
 

@@ -174,15 +174,31 @@ def _load(entry: Mapping[str, Any], image_references: Mapping[str, str], tally: 
     if not entry.get("files"):
         raise SwarmError(f"stack {name}: files is empty. Add the Compose file, or set `state: absent` to remove the stack.")
     env = _variables(entry.get("env") or {}, f"stack {name}: env", tally)
-    return load_with_kept(entry, env, os.environ, partial(_load_files, entry, image_references, tally, sources))
+
+    def load_without(file: str, variables: Mapping[str, str]) -> Stack:
+        # the messages about such a probe are not those of the stack
+        return _load_files(entry, image_references, Tally(), sources, variables, file)
+
+    return load_with_kept(entry, env, os.environ, partial(_load_files, entry, image_references, tally, sources), load_without)
 
 
 def _load_files(
-    entry: Mapping[str, Any], image_references: Mapping[str, str], tally: Tally, sources: StackFiles, environment: Mapping[str, str]
+    entry: Mapping[str, Any],
+    image_references: Mapping[str, str],
+    tally: Tally,
+    sources: StackFiles,
+    environment: Mapping[str, str],
+    without: str = "",
 ) -> Stack:
     name = str(entry["name"])
     files = find_files(entry["files"], sources.template)
-    project = load_project(files, partial(sources.text, tally), environment, entry.get("profiles") or (), name, tally)
+
+    def read(path: str) -> str:
+        if os.path.relpath(path, os.path.dirname(os.path.abspath(files[0]))) == without:
+            raise FileNotFoundError(path)
+        return sources.text(tally, path)
+
+    project = load_project(files, read, environment, entry.get("profiles") or (), name, tally)
     stack = convert_project(project, sources.content, entry.get("ignore") or ())
     references = {normalized(image): reference for image, reference in image_references.items()}
     references.update(image_references)

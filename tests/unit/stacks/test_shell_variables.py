@@ -71,6 +71,39 @@ def test_a_default_that_comes_later_does_not_replace_a_required_value(app):
     assert "the variable RELEASE is not set" in app.deploy()["msg"]
 
 
+@pytest.mark.parametrize(
+    ("file", "options"),
+    [
+        (".env", {"environment": {"API_KEY": "${API_KEY:-}"}}),
+        ("local/app.env", {"env_file": [{"path": "local/app.env", "required": False}]}),
+    ],
+)
+def test_a_clone_without_an_optional_env_file_is_refused_until_the_file_is_empty(app, tmp_path, file, options):
+    path = tmp_path / file
+    path.parent.mkdir(exist_ok=True)
+    app.services["worker"].update(options)
+    deploy_with(app)
+    path.write_text(f"API_KEY={PASSWORD}\n")
+    deploy_with(app)
+    path.unlink()
+    message = app.deploy()["msg"]
+    assert "service app_worker: its env.API_KEY" in message and f"file {file} is missing" in message and "create it empty" in message
+    assert app.container("worker")["Env"] == [f"API_KEY={PASSWORD}"] and PASSWORD not in message + app.records()
+    path.write_text("")
+    deploy_with(app)
+    path.unlink()
+    assert PASSWORD not in str(app.container("worker")) and not deploy_with(app)["changed"]
+
+
+def test_a_pipeline_needs_no_env_file_for_what_it_sets_itself(app, tmp_path):
+    app.services["worker"]["image"] = "shop:${RELEASE:-latest}"
+    (tmp_path / ".env").write_text("RELEASE=7\n")
+    deploy_with(app)
+    (tmp_path / ".env").unlink()
+    deploy_with(app, RELEASE="8")
+    assert app.images()["worker"] == "shop:8"
+
+
 @pytest.fixture
 def released(app):
     app.services["worker"].update(image="shop:${RELEASE:-latest}", environment={"LEVEL": "${LEVEL:-info}"})

@@ -44,7 +44,7 @@ class Deploy:
     of_shell: Mapping[str, Mapping[str, Sequence[str]]] = field(default_factory=dict)
     """The places that have their value from the environment of the run, by service and variable."""
     unset: Sequence[str] = ()
-    """The variables that the files use and the run has not set. They have a default, or a value in `.env`."""
+    """The variables that the files use and the run has not set. They have a default, or a value in `.env`. Also the missing env files."""
 
     def shown(self, variable: str) -> str:
         return f"{variable}={self.values[variable]}" if variable in self.public else f"{variable}={HIDDEN}"

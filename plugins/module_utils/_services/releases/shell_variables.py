@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The variables that a deploy took from its environment. A later run without them would replace their values with defaults."""
+"""The variables that a deploy took from its environment, or from an optional env file. A later run without them would lose their values."""
 
 from __future__ import annotations
 
@@ -17,6 +17,8 @@ from .history import Deploy
 
 Places = Mapping[str, Sequence[str]]
 """The options of a service that each variable has set, such as "image" and "env.TAG"."""
+OPTIONAL_FILE = "file "
+"""With its path, an env file counts as one variable. Git often ignores such a file, so another clone lacks it."""
 
 
 def after_deploy(recorded: Mapping[str, Places], deploys: Mapping[str, Deploy]) -> dict[str, Places]:
@@ -50,8 +52,14 @@ def _values(entry: Document, spec: Document) -> Json:
 def lost_values(service: str, recorded: Places, deploy: Deploy, changing: set[str]) -> Iterator[Problem]:
     """Yield a problem for each variable that the run lacks, if it changes a value that the variable has set."""
     for variable in deploy.unset:
-        lost = ", ".join(sorted(changing.intersection(recorded.get(variable, ()))))
-        if lost:
-            reason = f"its {lost} would change, because the variable {variable} is not set. The last deploy had it in its environment"
+        lost = changing.intersection(recorded.get(variable, ()))
+        if variable.startswith(OPTIONAL_FILE):
+            # a pipeline sets in its environment what a person has in the file
+            lost = lost.difference(*deploy.of_shell.get(service, {}).values(), *deploy.places.values())
+            cause = f"the {variable} is missing. The last deploy had it"
+            fix = "Copy this file into the project. To deploy without its values, create it empty for one run"
+        else:
+            cause = f"the variable {variable} is not set. The last deploy had it in its environment"
             fix = f"Set {variable} in the environment, or in `env` of the stack. If it is not secret, also add it to `keep_env`"
-            yield Problem(f"service {service}", reason, fix)
+        if lost:
+            yield Problem(f"service {service}", f"its {', '.join(sorted(lost))} would change, because {cause}", fix)
