@@ -7,13 +7,16 @@
 from collections.abc import Iterable, Sequence
 
 from ....module_utils._base.core.table import Json
-from ....module_utils._firewall.limits import ANY_CLIENT, kept_limits, named_ports, without
+from ....module_utils._firewall.limits import ANY_CLIENT, kept_limits, named_ports, within, without
 from ....module_utils._firewall.rules.model import Published, parse_published, range_text
+from ....module_utils._services.spec.takeover import INVENTORY
 from ..._inventory.gaps import ALL_PORTS
+from ..._model.owners import variable_owner
 from ..._model.removals import unread_limits
 from ..._model.run import Run
+from ..._model.variables import Variables
 from ..services_role.ports import container_ports, ports_of
-from .limits import inherited_limits
+from .limits import inherited_limits, requested_limits
 from .missed_ports import listed_containers, listed_services
 
 
@@ -43,6 +46,7 @@ def with_kept_limits(run: Run, options: Json) -> Json:
     options = _with_inherited(run, options)
     if "published" not in options:
         return options
+    options = _with_hidden(run, options)
     # without a live manager, any port can be published
     leaving = hosts.leaving_ports if hosts.complete else [{"port": port, "protocol": protocol} for port, protocol in ALL_PORTS]
     names = {f"{port['port']}/{port['protocol']}" for port in leaving}
@@ -69,6 +73,16 @@ def _with_inherited(run: Run, options: Json) -> Json:
         return options
     own = options["published"] if "published" in options else run.info.get("_limits") or ()
     return {**options, "published": [*own, *(limit.shown() for limit in without(inherited, parse_published(own)))]}
+
+
+def _with_hidden(run: Run, options: Json) -> Json:
+    """Keep the limits whose lines are still in the inventory, if the list of a play, a role or `-e` hides these lines."""
+    in_force = run.info.get("_limits")
+    if not in_force or not run.inventory or variable_owner(run, run.host, "firewall_published") == INVENTORY:
+        return options
+    written = requested_limits(Variables(run.inventory(run.host), run.own.template))
+    hidden = without(within(parse_published(in_force), written), parse_published(options["published"]))
+    return {**options, "published": [*options["published"], *(limit.shown() for limit in hidden)]}
 
 
 def kept_by(run: Run, result: Json) -> Sequence[Published]:

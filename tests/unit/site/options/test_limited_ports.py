@@ -7,6 +7,7 @@
 from typing import Any
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules.model import parse_published
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role import limit_verdict, moved_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.missed_ports import judge_ports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.moved_ports import plan_limits
@@ -46,6 +47,22 @@ def test_a_deleted_limit_stays_unless_the_entry_publishes_its_port(options: Any,
     found = apply_firewall_rules(run_with(ON_OLD_PORT, {"swarm_services": services, "swarm_published": []}, **options))
     assert found.get("_leaving") == ([{"port": 9001, "protocol": "tcp"}] if stays else None)
     assert found["_site"]["opened"] == ([] if stays else ["9001/tcp"])
+
+
+@pytest.mark.parametrize(
+    ("of_inventory", "of_play", "expected"),
+    [
+        ([OLD], [LIMIT], [LIMIT, OLD]),
+        ([OLD], [], [OLD]),
+        ([], [LIMIT], [LIMIT]),
+        ([OLD], [{**PUBLIC, "port": 9001}], [{**PUBLIC, "port": 9001}]),
+    ],
+    ids=["another port", "no port", "only the play has limits", "opened on purpose"],
+)
+def test_the_list_of_a_play_removes_no_limit_of_the_inventory(of_inventory: Any, of_play: Any, expected: Any) -> None:
+    variables = {"swarm_services": [admin("9001:80")], "swarm_published": of_play}
+    run = run_with(ON_OLD_PORT, variables, inventory=lambda _host: {"swarm_published": of_inventory}, **role("firewall"))
+    assert parse_published(apply_firewall_rules(run)["published"]) == parse_published(expected)
 
 
 def test_all_limits_stay_without_a_live_manager() -> None:
