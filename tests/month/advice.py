@@ -71,6 +71,8 @@ class Case:
         return self.changed(mounts=self.passed.entries[self.name].mounts) if self.name in self.passed.entries else self.attempt
 
     def with_lines_as_before(self) -> Attempt:
+        if "`mounts: " in self.problem:
+            return self.with_mounts_as_before()
         lines = self.attempt.commit.entries.get(self.name, Entry("")).lines
         return self.changed(lines=lines.union(re.findall(r"\bLINE_(?!PRIVATE)(\w+)", self.problem)))
 
@@ -96,7 +98,7 @@ ADVICE = (
     Advice(r"label `?(meshwork\.swarm\.[\w-]+)(?:=|: )([\w/,.-]*[\w/])", Case.with_label, accepts=True),
     Advice(r"[Rr]un one (?:replica|task)|Set `replicas: 1`", lambda case: case.changed(replicas=1)),
     Advice(r"update_config\.order: stop-first", lambda case: case.changed(starts_first=False)),
-    Advice(r"Keep the (?:image and the )?mount", Case.with_mounts_as_before),
+    Advice(r"Keep the (?:image and the )?mount|Restore this mount", Case.with_mounts_as_before),
     Advice(r"Move this into the Compose file", lambda case: replace(case.attempt, commit=replace(case.attempt.commit, patched=""))),
     Advice(r"mount a new volume at ([\w/]+), add the service label ([\w.]+)=([\w/]+)", Case.with_new_volume, accepts=True),
     Advice(r"Set TAG in the environment", lambda case: case.after("pipeline", "", case.attempt.commit.entries[case.name].tag)),
