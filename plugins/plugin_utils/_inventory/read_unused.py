@@ -2,16 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the files of variables that Ansible applies to no host. That is meant so, except for a misspelled name and a broken link."""
+"""Finds the files of variables that Ansible applies to no host. That is meant so, unless one is misspelled, hidden or a broken link."""
 
 import os
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 import yaml
-from ansible.errors import AnsibleParserError
+from ansible import constants
+from ansible.errors import AnsibleError, AnsibleParserError
 
 from ...module_utils._base.core.errors import SwarmError, sentence
 from .._compose.read_files import read_text
@@ -64,6 +66,26 @@ def misspelled_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]
                 yield Gap(os.path.abspath(file), reason, limited=_limited_ports(_text(file))), _names(file)
 
 
+def hidden_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]]]:
+    """Yield each file that Ansible skips for another file or a folder of the same name, with the names of its variables."""
+    for kind, names in ((GROUP_VARS, _groups_with_hosts(inventory)), (HOST_VARS, inventory.hosts)):
+        for entry in (entry for home in _homes(inventory) for entry in _children(home / kind)):
+            if entry.name in names or entry.stem not in names:
+                continue
+            read = _read_for(entry.parent, entry.stem)
+            if read is None or read == entry:
+                continue
+            for file in _files(entry):
+                reason = f"Ansible reads only {kind}/{read.name} for {entry.stem}. Move the variables of this file there."
+                yield Gap(os.path.abspath(file), reason, limited=_limited_ports(_text(file))), _names(file)
+
+
+def _read_for(folder: Path, name: str) -> Path | None:
+    """Return the one file or folder that Ansible reads for a group or a host."""
+    paths = [folder / f"{name}{suffix}" for suffix in ("", *constants.YAML_FILENAME_EXTENSIONS)]
+    return next(filter(os.path.exists, paths), None)
+
+
 def _meant_name(typed: str, names: Collection[str]) -> str:
     """Return the name with a letter more or less, or with two swapped. Another number or letter names another host, as in node3 or db-b."""
     numbers = re.findall(r"\d+", typed)
@@ -90,7 +112,27 @@ def files_beside(inventory: LoadedInventory, folders: Sequence[str]) -> Iterator
     for folder in dict.fromkeys(map(Path, folders)):
         for file in _applied(inventory, folder):
             if os.path.realpath(file) not in applied and not is_ignored(str(file)):
-                yield file, Path(*homes[:1], file.relative_to(folder)), _names(file)
+                yield file, _path_beside(Path(*homes[:1]), file.relative_to(folder)), _names(file)
+
+
+def _path_beside(home: Path, file: Path) -> Path:
+    """Return where the variables of a file belong, so that neither this file nor an existing one is hidden."""
+    kind, entry, *below = file.parts
+    read = _read_for(home / kind, entry if below or file.suffix not in YAML_SUFFIXES else file.stem)
+    if read is None:
+        return home / file
+    return read.joinpath(*below or [entry]) if read.is_dir() else read
+
+
+def variables_of_files(inventory: LoadedInventory, others: Sequence[Path]) -> Iterator[Mapping[str, Any]]:
+    """Yield the variables of each group and host, of each file beside the inventory, and of the `others`."""
+    yield from (each.vars for each in (*inventory.groups.values(), *inventory.hosts.values()))
+    for file in (*(file for home in _homes(inventory) for file in _applied(inventory, home)), *others):
+        # Ansible has its own message for a file that it cannot read
+        with suppress(AnsibleError):
+            content = inventory.loader.load_from_file(str(file), cache="none", unsafe=True) if file.is_file() else None
+            if isinstance(content, Mapping):
+                yield content
 
 
 def syntax_errors(inventory: LoadedInventory, hosts: Sequence[str]) -> Iterator[str]:

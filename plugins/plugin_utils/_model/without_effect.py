@@ -12,7 +12,7 @@ from ...module_utils._services.spec.ports import Port
 from .._inventory.file_kinds import YAML_SUFFIXES
 from .._inventory.gaps import Gap
 from .._inventory.read_unparsed import copy_warnings, unparsed_sources
-from .._inventory.read_unused import dangling_links, misspelled_files, misspelled_groups, unused_files
+from .._inventory.read_unused import dangling_links, hidden_files, misspelled_files, misspelled_groups, unused_files
 from .._inventory.source import short_path, where
 from .._inventory.template_names import referenced_names
 from .._inventory.variables import VARIABLES
@@ -64,7 +64,7 @@ def _gaps_in_variables(own: Variables) -> list[Gap]:
     inventory = inventory_of_task(own.raw)
     if inventory is None:
         return []
-    misspelled = [*misspelled_groups(inventory, own.raw["playbook_dir"]), *misspelled_files(inventory)]
+    misspelled = [*misspelled_groups(inventory, own.raw["playbook_dir"]), *misspelled_files(inventory), *hidden_files(inventory)]
     return [*dangling_links(inventory), *(gap for gap, names in misspelled if _lacks(own, gap.path, names))]
 
 

@@ -7,24 +7,23 @@
 import os
 import shlex
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
-from pathlib import Path
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleError
 
 from ...module_utils._base.core.errors import SwarmError
-from .._inventory.read_unused import files_beside
+from .._inventory.read_unused import files_beside, variables_of_files
 from .._inventory.source import short_path
+from .._inventory.template_names import referenced_names
 from .._model.variables import FOREIGN_VALUES, IGNORED
 from .._model.without_effect import our_names
 from .._runtime.ansible_internals import inventory_variables
 from .._runtime.loaded_inventory import LoadedInventory, inventory_of_play, inventory_of_task
 from .._runtime.output import GROUP_VARIABLES, in_site_of_user
-from .command_line import inventory_values
 
 OUR_COMMAND = "ansible-playbook meshwork.swarm."
+PLAYBOOKS = "playbooks"
+"""The folder of a project in which Ansible's manual has the playbooks."""
 
 
 def check_variables_beside(variables: Mapping[str, Any], loader: Any) -> None:
@@ -63,7 +62,7 @@ def _fix(file: str, target: str) -> str:
     # without an inventory file, there is no other folder
     if target == file:
         return "Write an inventory file beside its folder, and use that with -i."
-    return f"Move its variables into {target}, beside the inventory, where all playbooks get them."
+    return f"Move its variables into {target}, beside the inventory, where all playbooks get them. Do so for each of your inventories."
 
 
 def _playbooks() -> list[str]:
@@ -72,28 +71,31 @@ def _playbooks() -> list[str]:
 
 def _unread_files(inventory: LoadedInventory, variables: Mapping[str, Any]) -> list[tuple[str, str]]:
     """Return the files with our variables in the current folder and beside the playbooks, each with its path beside the inventory."""
-    folders = [os.getcwd(), *(os.path.dirname(os.path.abspath(path)) for path in _playbooks() if os.path.isfile(path))]
+    folders = [os.getcwd(), os.path.abspath(PLAYBOOKS)]
+    folders += [os.path.dirname(os.path.abspath(path)) for path in _playbooks() if os.path.isfile(path)]
     given = {os.path.realpath(option[1:]) for option in context.CLIARGS.get("extra_vars") or () if option.startswith("@")}
     files = [found for found in files_beside(inventory, folders) if os.path.realpath(found[0]) not in given]
     if not files:
         return []
-    names = our_names().difference(FOREIGN_VALUES, [IGNORED])
-    files = [(file, target, own) for file, target, own in files if IGNORED in own or own & names]
-    if files:
-        names -= _ignored([file for file, _target, _own in files], inventory, variables)
+    sources = list(variables_of_files(inventory, [file for file, _target, _own in files]))
+    names = our_names().difference(FOREIGN_VALUES, [IGNORED], _ignored([variables, *sources]))
+    names = _with_those_of_templates(names, sources)
     return [(short_path(str(file)), short_path(os.path.abspath(target))) for file, target, own in files if own & names]
 
 
-def _ignored(files: Sequence[Path], inventory: LoadedInventory, variables: Mapping[str, Any]) -> set[str]:
+def _ignored(sources: Sequence[Mapping[str, Any]]) -> set[str]:
     """Return the names that belong to other roles."""
-    sources: list[Any] = [variables]
-    # a file that cannot be read ignores nothing
-    with suppress(AnsibleError):
-        sources += [inventory.loader.load_from_file(str(file), cache="none") for file in files]
-    with suppress(AnsibleError):
-        sources += inventory_values(variables, inventory.loader)
     names: set[str] = set()
     for source in sources:
-        if isinstance(source, Mapping) and isinstance(source.get(IGNORED), list):
+        if isinstance(source.get(IGNORED), list):
             names.update(map(str, source[IGNORED]))
     return names
+
+
+def _with_those_of_templates(names: set[str], sources: Sequence[Mapping[str, Any]]) -> set[str]:
+    """Return these variables, and those from which templates build them."""
+    found, new = set(names), names
+    while new:
+        new = referenced_names([source[name] for source in sources for name in new.intersection(source)]) - found
+        found |= new
+    return found

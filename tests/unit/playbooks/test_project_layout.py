@@ -35,14 +35,31 @@ def project(tmp_path, monkeypatch, ansible):
 
 @pytest.mark.parametrize(
     ("playbook", "name"),
-    [("validate", "group_vars/swarm.yml"), ("backup_volume", "group_vars/all/main.yml"), ("status", "host_vars/m1.yml")],
+    [
+        ("validate", "group_vars/swarm.yml"),
+        ("backup_volume", "group_vars/all/main.yml"),
+        ("status", "host_vars/m1.yml"),
+        ("site", "playbooks/group_vars/swarm.yml"),
+    ],
 )
 def test_a_playbook_fails_before_its_first_task(play, project, playbook, name):
     project({name: WEB})
     done = play(playbook, HOSTS)
     assert (done.returncode, done.calls) == (2, []), done.output
     assert f"{name}: it has variables of the swarm" in done.text
-    assert f"/{name}, beside the inventory" in done.text
+    assert f"/{name.removeprefix('playbooks/')}, beside the inventory" in done.text
+
+
+@pytest.mark.parametrize(
+    ("beside_playbook", "beside_inventory", "advised"),
+    [("swarm.yml", "swarm/main.yml", "swarm/swarm.yml"), ("swarm/web.yml", "swarm.yaml", "swarm.yaml")],
+)
+def test_a_variable_of_a_template_counts_and_the_advice_hides_no_file(play, project, beside_playbook, beside_inventory, advised):
+    templates = "swarm_services: [{name: web, image: 'web:1', env: '{{ web_env }}'}]\nweb_env: {SMTP: '{{ relay | default(1) }}'}"
+    project({f"group_vars/{beside_playbook}": "relay: mail", f"../group_vars/{beside_inventory}": templates})
+    done = play("site", HOSTS)
+    assert (done.returncode, done.calls) == (2, []), done.output
+    assert f"group_vars/{beside_playbook}: it has variables" in done.text and f"group_vars/{advised}, beside the inventory" in done.text
 
 
 def test_an_import_in_another_folder_fails_too(play, project):

@@ -212,9 +212,15 @@ def test_a_file_that_only_overrides_a_shared_value_needs_its_group(name: str, fi
     assert_messages(report.warnings, (name, fix))
 
 
-def test_a_folder_hides_the_file_of_its_name() -> None:
+def test_a_file_that_a_folder_hides_has_a_warning() -> None:
     report = project("apps: []", files={"group_vars/swarm/all.yml": "swarm_services: '{{ apps | default([]) }}'"})
-    assert_messages(report.not_checked, ("group_vars/swarm.yml", "no host"))
+    assert_messages(report.warnings, ("group_vars/swarm.yml", "reads only group_vars/swarm for swarm. Move the variables"))
+
+
+def test_a_file_that_another_ending_hides_can_limit_a_port() -> None:
+    files = {"group_vars/swarm.yaml": "swarm_published: [{port: 8081, sources: [peers]}]"}
+    report = project("swarm_services: [{name: web, image: app, publish: ['80:80', '8081:81']}]", files=files)
+    assert_messages(report.problems, ("swarm.yaml", "would open 8081/tcp"))
 
 
 def test_other_roles_and_other_inventories_get_no_warning() -> None:
