@@ -40,6 +40,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output imp
     in_site_of_user,
     leave_out,
     readable,
+    recall,
     remember,
     show_result,
 )
@@ -128,7 +129,8 @@ class ActionModule(ActionBase):
         if set(before["_planned"]) - set(run.active):
             return {"changed": False}
         try:
-            if path:
+            # a fault fails the run after this task
+            if path and not recall(FAULTS):
                 reviews.record_applied(path)
         except SwarmError as error:
             return refusal(self, [str(error)])

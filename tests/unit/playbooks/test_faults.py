@@ -33,6 +33,12 @@ def test_site_does_all_its_work_and_then_fails(play):
     assert done.text.partition("Result: Not complete: 1 fault remains after the plan.")[2].count(FAULT) == 1, done.output
 
 
+def test_a_saved_plan_is_incomplete_after_a_fault(play, tmp_path):
+    done = play("site", FAULTY, plans=plans(services=CHANGED), site_plan_path=str(tmp_path / "plan.json"), swarm_services=entries("web"))
+    assert done.returncode == 2 and FAULT in done.text, done.output
+    assert json.loads((tmp_path / "plan.json").read_text())["outcome"] == "incomplete"
+
+
 @pytest.mark.parametrize(("steps", "arguments", "status"), [({}, (), "faults"), (CHANGED, ("--check",), "changes")])
 def test_site_fails_without_any_change(play, tmp_path, steps, arguments, status):
     planned, path = plans(services={**steps, "faults": [FAULT]}), tmp_path / "plan.json"
