@@ -33,8 +33,8 @@ OF_LAB = {
     "worker2": "node3",
     "registry.example.org": "localhost:5000",
     "nginx:": "localhost:5000/nginx:",
-    "prom/node-exporter:v1.8.2": "meshwork-lab:1",
-    "postgres:17": "meshwork-lab:1",
+    "prom/node-exporter:v1.8.2": "meshwork-lab:9100",
+    "postgres:17": "meshwork-lab:5432",
     "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae": "'{{ archive.stdout[:64] }}'",
 }
 VARIABLES = {
@@ -49,9 +49,13 @@ FILES = {
     "compose.yml": "services: {web: {image: 'localhost:5000/shop:${TAG}'}}",
     "compose.production.yml": "services: {web: {environment: {MESSAGE: shop}}}",
 }
-ON_EACH_NODE = """set -e
-for image in nginx:1.27 nginx:1.28 shop:7 shop:1.4; do docker tag meshwork-lab:1 localhost:5000/$image; done
-docker import --change 'ENTRYPOINT ["true"]' /usr/share/meshlab/container.tar localhost:5000/import:3
+# A published port must answer, so each image listens on the target ports of its example.
+ON_EACH_NODE = r"""set -e
+build() { docker import --change "$2" /usr/share/meshlab/container.tar $1; }
+for port in 80 5432 9100; do build meshwork-lab:$port "CMD [\"/serve\", \"$port\"]"; done
+for image in nginx:1.27 nginx:1.28 shop:7; do docker tag meshwork-lab:80 localhost:5000/$image; done
+build localhost:5000/shop:1.4 'CMD ["sh", "-c", "seq 8001 8005 | xargs -n 1 httpd -h /www -p; exec /serve 8000"]'
+build localhost:5000/import:3 'ENTRYPOINT ["true"]'
 mkdir -p /etc/ssl/private; echo key >/etc/ssl/private/shop.key
 """
 FOR_SERVICES = """set -e
