@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The timer of the role host prunes images, and the plan warns about logs without a size limit."""
+"""The timer of the role host prunes images."""
 
 from stories.machines import Machines
 from stories.playing import Ansible
