@@ -32,6 +32,22 @@ def update_by_hand(app, name, **container):
     app.engine.do(Call("POST", f"/services/{service['ID']}/update", {"version": service["Version"]["Index"]}, service["Spec"]))
 
 
+@pytest.mark.parametrize("later", [["/etc/hosts:/h:ro"], []], ids=["changed", "removed"])
+def test_a_rollback_writes_the_mounts_as_they_were(app, later):
+    """The Engine rejects a task whose mount has even an empty section of another type."""
+    others = ["cache:/cache:ro", {"type": "tmpfs", "target": "/scratch"}]
+    app.compose.setdefault("volumes", {})["cache"] = {}
+    app.services["worker"]["volumes"] = ["/etc/hostname:/h:ro", *others]
+    assert not app.deploy()["failed"]
+    earlier = app.container("worker")["Mounts"]
+    app.services["worker"]["volumes"] = [*later, *others]
+    assert app.deploy()["changed"]
+    assert not app.rollback()["failed"]
+    sections = {mount["Type"]: [key for key in mount if key.endswith("Options")] for mount in app.container("worker")["Mounts"]}
+    assert sections == {"bind": [], "volume": ["VolumeOptions"], "tmpfs": []}
+    assert [mount.get("Source") or "" for mount in app.container("worker")["Mounts"]] == [mount.get("Source", "") for mount in earlier]
+
+
 def test_a_restart_of_one_service_makes_no_secret_and_leaves_the_database(app):
     before = app.tasks("web")
     result = app.restart("app_web")

@@ -10,7 +10,6 @@ Engine's JSON that the table does not know.
 
 from __future__ import annotations
 
-import copy
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Callable
@@ -127,8 +126,17 @@ class Records:
         for entry in entries:
             raw = raws.get(self.name(entry))
             keeps = raw is not None and not self._renews(entry, self.read([raw])[0])
-            written.append(table.write(self.rows, entry, raw if raw is not None and keeps else copy.deepcopy(dict(self.fresh or {}))))
+            base = raw if raw is not None and keeps else self.fresh or {}
+            written.append(table.write(self.rows, self._without_empty_sections(entry, base), base))
         return written
+
+    def _without_empty_sections(self, entry: Entry, base: Mapping[str, Any]) -> Entry:
+        """Omit each default that would create a section. The Engine starts no task whose bind mount has even empty VolumeOptions."""
+        needed = Entry(entry)
+        for row in self.rows:
+            if row.option in entry and entry[row.option] == row.absent and table.dig(base, row.keys[:-1]) is None:
+                del needed[row.option]
+        return needed
 
     def _renews(self, requested: Entry, found: Entry) -> bool:
         return any(option in requested and requested[option] != found.get(option) for option in self.renewed)
