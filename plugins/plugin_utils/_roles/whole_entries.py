@@ -4,14 +4,14 @@
 
 """Gives the modules the owners of their entries. Only an owner removes something unasked, and only what it has defined."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._services.spec.takeover import ENTRY, INCOMPLETE, INVENTORY, Definer
+from ...module_utils._services.spec.takeover import COPY, ENTRY, INCOMPLETE, INVENTORY, Definer
 from .._inventory.whole import is_exact
 from .._model.owners import entry_owners, variable_owner
 from .._model.run import Run
-from .._model.variables import Variables
+from .._model.variables import OF_INVENTORY, Variables
 
 
 def with_definer(run: Run, variable: str, entries: Sequence[Json]) -> list[Json]:
@@ -20,12 +20,25 @@ def with_definer(run: Run, variable: str, entries: Sequence[Json]) -> list[Json]
         return list(entries)
     if run.removal_obstacle:
         return [without_consent(entry) if is_exact(entry) else entry for entry in entries]
-    owners = entry_owners(run, run.host, variable)
+    owners = _owners(run, variable)
     marked = []
     for entry in entries:
         definer = Definer(ENTRY, owners.get(entry["name"], ""))
         marked.append({**entry, "_defined_by": definer.option} if is_exact(entry) else entry)
     return marked
+
+
+def _owners(run: Run, variable: str) -> dict[str, str]:
+    """Return the owner of each entry, and mark the copies of the inventory's entries."""
+    owners = entry_owners(run, run.host, variable)
+    written = run.inventory(run.host).get(OF_INVENTORY[variable]) if run.inventory else None
+    for entry in written if isinstance(written, list) else ():
+        if not isinstance(entry, Mapping) or not (is_exact(entry) or entry.get("files")):
+            continue
+        name = str(entry.get("name"))
+        if owners.get(name, "") not in ("", INVENTORY):
+            owners[name] = COPY + owners[name]
+    return owners
 
 
 def without_consent(entry: Json) -> Json:
@@ -35,7 +48,7 @@ def without_consent(entry: Json) -> Json:
 
 def stack_owners(run: Run) -> dict[str, str]:
     """Return the owner of each stack. One whose files `-e` has replaced has none."""
-    owners = entry_owners(run, run.host, "stacks_list")
+    owners = _owners(run, "stacks_list")
     # without what a subclass adds
     written = {entry["name"]: entry.get("files") for entry in Variables.value(run.own, "stacks_list") or ()}
     found = {}

@@ -34,6 +34,24 @@ def test_a_short_entry_never_strips_the_ports(play, run_module):  # noqa: F811
         assert "8081" in run_module("services", engine, {"services": options["services"]})["msg"]
 
 
+def test_a_copy_in_a_play_leaves_the_service_to_the_inventory_until_its_entry_has_gone(play, run_module):  # noqa: F811
+    engine = Host(run_module).engine
+
+    def deploy(of_inventory, **of_play):
+        hosts = {"m1": Node("manager", variables={"swarm_services": of_inventory})}
+        (options,) = options_of(play(playbook({"tasks": [include(SERVICES, **of_play)]}), hosts))
+        result = run_module("services", engine, {"services": options["services"]})
+        assert not result["failed"], result["msg"]
+        return [step["description"] for step in result["steps"]]
+
+    deploy([FULL])
+    assert deploy([FULL], swarm_services=[FULL]) == []
+    assert "image" in deploy([FULL], swarm_services=[{**FULL, "image": "shop:2"}])[0]
+    shorter = {**FULL, "env": {}}
+    assert "A removed" in deploy([shorter])[0]
+    assert deploy([], swarm_services=[shorter]) == ["take over service web without a change"]
+
+
 def test_extra_variables_are_not_the_inventory(play):  # noqa: F811
     hosts = {"m1": Node("manager", variables={"swarm_services": [FULL]})}
     (options,) = options_of(play(playbook({"roles": [SERVICES]}), hosts, "-e", json.dumps({"swarm_services": [SHORT]})))

@@ -44,7 +44,7 @@ class Whole:
         if not (definer.kind or consents) or entry.state == "absent" or "image" not in entry.values:
             return entry, []
         earlier = _earlier(old, taken_over) if old else Definer()
-        owning = definer if definer.owner else earlier
+        owning = definer.after(earlier) if definer.owner else earlier
         if owning.owner:
             entry = replace(entry, document={"Labels": {DEFINED_BY: owning.label}})
         if old is None:
@@ -66,8 +66,9 @@ class Whole:
         """Return the step that records the new owners of the containers which are not recreated, and the records after it."""
         new = {}
         for container in kept:
-            definer = Definer.parse(self.defined_by.get(container.name))
-            if definer.owner and not definer.owns(_earlier(container, taken_over)):
+            earlier = _earlier(container, taken_over)
+            definer = Definer.parse(self.defined_by.get(container.name)).after(earlier)
+            if definer.owner and not definer.owns(earlier):
                 new[container.name] = {"id": container.id, "defined_by": definer.label}
         if not new or taken_over is None:
             return [], taken_over

@@ -144,7 +144,7 @@ def find_removed(requested: RequestedServices, found: Services) -> tuple[list[It
 def _plan_new(draft: Draft, item: Item, requested: RequestedServices, found: Services) -> None:
     """Plan an entry for a service that does not exist yet."""
     draft.problems += missing_image(item) + stack_problems(item, None, requested.stacks.get(item.name, ""), ())
-    spec = with_definer(service_spec(item, item.name in requested.exact), requested)
+    spec = with_definer(service_spec(item, item.name in requested.exact), None, requested, found)
     draft.creations.append(_create(item, requested.logins.labeled(spec), found))
     draft.after[item.name] = predicted_service(item)
     draft.changed.add(item.name)
@@ -203,7 +203,7 @@ def _plan_existing(draft: Draft, item: Item, written: Item, current: Item, reque
     # a new spec can differ in empty sections, for which Docker would replace the tasks
     renewed = exact and any(change.option.partition(".")[0] not in TASK_OPTIONS for change in changes)
     spec = exact_spec(item, current) if renewed else updated_spec(replace(item, values=values), current, changes)
-    spec = with_definer(spec, requested)
+    spec = with_definer(spec, current, requested, found)
     home = draft.pins.home_of(item, current) if _binds_new_tasks(changes, is_forced) else ""
     step = _update(item, current, changes, spec, found, requested.logins, is_forced, home)
     draft.updates.append(step if step.impact else _with_impact_of_pin(step, draft.pins))
@@ -260,7 +260,7 @@ def _plan_recreation(draft: Draft, item: Item, current: Item, requested: Request
     old, current = current.document["Spec"], without_old_platforms(item, current)
     exact = item.name in requested.exact
     spec = exact_spec(item, current) if exact else updated_spec(item, current, differences(SERVICE, item.values, current.values))
-    creation = _create(item, requested.logins.labeled(with_definer(spec, requested)), found)
+    creation = _create(item, requested.logins.labeled(with_definer(spec, current, requested, found)), found)
     mode = service_from_spec(item.name, spec).values["mode"]
     description = f"create service {item.name} again in mode {mode}, and keep its other options"
     draft.changed.add(item.name)

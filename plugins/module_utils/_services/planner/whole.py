@@ -53,6 +53,11 @@ def _definer(name: str, requested: RequestedServices) -> Definer:
     return Definer.parse(requested.defined_by.get(name))
 
 
+def _later(service: Item, requested: RequestedServices, found: Services) -> Definer:
+    """Return who defines a service after this run."""
+    return _definer(service.name, requested).after(_earlier(service, found))
+
+
 def with_kept_options(item: Item, current: Item | None) -> Item:
     """Return an exact entry with the number of replicas, which others can set."""
     labels = dict(item.values.get("labels") or {})
@@ -139,9 +144,9 @@ def check_unasked(service: Item, remaining: Collection[Document], requested: Req
     return [Problem(f"service {service.name}", reason, fix)]
 
 
-def with_definer(spec: Json, requested: RequestedServices) -> Json:
+def with_definer(spec: Json, current: Item | None, requested: RequestedServices, found: Services) -> Json:
     """Return the spec of a create or an update, with the label if an owner defines the service."""
-    definer = _definer(spec["Name"], requested)
+    definer = _later(current, requested, found) if current else _definer(spec["Name"], requested)
     if not definer.owner or spec["Name"] not in requested.exact:
         return spec
     return {**spec, "Labels": {**(spec.get("Labels") or {}), DEFINED_BY: definer.label}}
@@ -153,7 +158,7 @@ def takeover_steps(requested: RequestedServices, found: Services, changed: Colle
         return []
     definers, labels, new = {}, {}, []
     for service in found.items:
-        definer = _definer(service.name, requested)
+        definer = _later(service, requested, found)
         label = definer.label if service.name in changed else _label(service)
         if not definer.owner or definer.owns(current_definer(label, _takeovers(service, found))):
             continue
@@ -181,7 +186,7 @@ def after_takeover(after: Services, requested: RequestedServices) -> Services:
     """Return the services after a plan, in which each owner has taken over its own."""
     defined = {}
     for service in after.items:
-        definer = _definer(service.name, requested)
+        definer = _later(service, requested, after)
         if definer.owner:
             defined[service.id] = [(_label(service), definer.label)]
     return replace(after, taken_over={**(after.taken_over or {}), **defined}) if defined else after

@@ -22,6 +22,8 @@ ENTRY, STACK, PART = "entry", "stack", "part of stack"
 """What can define an object. A stack with `prune: false` is a part, since it can share its name."""
 INCOMPLETE = "incomplete inventory"
 """Any entry or stack of a run that may not remove. No consent counts for it."""
+COPY = "copy in "
+"""The controller puts this before an owner if the inventory has an entry of the same name. No object stores it."""
 _OF_INVENTORY = {ENTRY: INVENTORY, STACK: STACK, PART: PART}
 """The labels of the inventory, by their kind. Those of other owners are KIND:OWNER."""
 _CONSENT = "consenting "
@@ -39,6 +41,7 @@ class Definer:
     owner: str = ""
     consents: bool = field(default=False, compare=False)
     """Whether a stack may remove any setting. Each of its services is exact, so that cannot be the consent."""
+    is_copy: bool = field(default=False, compare=False)
 
     @classmethod
     def parse(cls, text: str | None) -> Definer:
@@ -49,7 +52,7 @@ class Definer:
             if label == of_inventory:
                 return cls(kind, INVENTORY, label != text)
         kind, _colon, owner = label.partition(":")
-        return cls(kind, owner, label != text)
+        return cls(kind, owner.removeprefix(COPY), label != text, owner.startswith(COPY))
 
     @property
     def label(self) -> str:
@@ -69,6 +72,10 @@ class Definer:
     def owns(self, earlier: Definer) -> bool:
         """Return whether this is the `earlier` definer of an object. `prune: false` does not change that."""
         return bool(self.owner) and self.owner == earlier.owner and self.is_stack == earlier.is_stack
+
+    def after(self, earlier: Definer) -> Definer:
+        """Return who defines an object after this run. An entry that is still in the inventory has not moved."""
+        return earlier if self.is_copy and earlier.owner == INVENTORY else self
 
     def __str__(self) -> str:
         noun = "stack" if self.is_stack else "entry"
