@@ -159,7 +159,8 @@ def describe_tasks(tasks: Iterable[Document], services: Mapping[str, str], nodes
         service = services.get(task["ServiceID"], f"removed service {task['ServiceID']}")
         name = f"{service}.{task['Slot']}" if task.get("Slot") else service
         node = f"on {nodes.get(task['NodeID'], 'a removed node')}" if task.get("NodeID") else "without a node"
-        described.append(f"{name} {node} ({task['Status']['State']})")
+        state = ": ".join(filter(None, (task["Status"]["State"], task["Status"].get("Err"))))
+        described.append(f"{name} {node} ({state})")
     return list_names(sorted(described))
 
 
