@@ -26,8 +26,9 @@ def _changed_holds(role: Role, system: System) -> list[str]:
 
 def user_and_hold_steps(role: Role, installation: Installation, system: System) -> Iterator[Step]:
     """Yield the steps that the tasks of the role apply."""
-    for name in _new_users(system):
-        impact = "this user can then become root"
+    missing = [name for name in role.users if name not in system.users and role.users_can_follow]
+    for name in [*_new_users(system), *missing]:
+        impact = "fails unless an earlier task creates this user" if name in missing else "this user can then become root"
         yield Step("update", f"user {name}", f"add user {name} to the group {GROUP}", Work("ansible.builtin.user"), impact)
     packages = ", ".join(_changed_holds(role, system))
     if role.hold and (installation.replaces or (installation.engine and not system.engine)):
@@ -41,7 +42,7 @@ def user_and_hold_steps(role: Role, installation: Installation, system: System) 
 def user_and_hold_problems(role: Role, system: System) -> Iterator[Problem]:
     """Yield what the role cannot do. It creates no user, since a mistyped name would get the power of root."""
     for name in role.users:
-        if name not in system.users:
+        if name not in system.users and not role.users_can_follow:
             yield Problem("engine_users", f"this host has no user {name}", "correct the name, or create the user before this role runs")
     if role.hold and system.engine and not system.holds:
         reason = "this host has no package of Docker that the role knows, so it cannot hold one"

@@ -18,9 +18,10 @@ GROUP = "docker"
 
 @dataclass(frozen=True)
 class Role:
-    """Each field is the variable of the same name with the prefix `engine_`, except for the last two.
+    """Each field is the variable of the same name with the prefix `engine_`, except for the last three.
 
     `installed`: the role has run the package manager and pip. `up_to_date`: the package manager has found nothing to upgrade.
+    `users_can_follow`: tasks of the user have run in check mode before, and can create the `users` in a real run.
     """
 
     source: str = "auto"
@@ -42,6 +43,7 @@ class Role:
     hold: bool | None = None
     installed: bool = False
     up_to_date: bool = False
+    users_can_follow: bool = False
 
 
 @dataclass(frozen=True)
@@ -62,13 +64,14 @@ class Needs:
     dsr: bool = False
 
 
-VARIABLES = tuple(role_field.name for role_field in fields(Role))[:-2]
+VARIABLES = tuple(role_field.name for role_field in fields(Role))[:-3]
 
 
 def parse_role(given: Mapping[str, Any], installed: str | None = None) -> Role:
     """Return the role from `_role` and `_installed`. The argument spec of the role has checked the values, but does not convert them."""
     values = {name: _like(getattr(Role(), name), given[name]) for name in VARIABLES if given.get(name) is not None}
-    return Role(**values, installed=bool(installed), up_to_date=installed == "up_to_date")
+    users_can_follow = bool(given.get("_users_can_follow"))
+    return Role(**values, installed=bool(installed), up_to_date=installed == "up_to_date", users_can_follow=users_can_follow)
 
 
 def _like(default: Any, value: Any) -> Any:

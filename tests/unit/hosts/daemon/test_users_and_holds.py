@@ -17,8 +17,10 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.system.host i
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply_upgrade, read_system
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_role import role_results
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_offer import DPKG_STATUS, VERSION_LOCKS
-from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role
+from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role, parse_role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import plan_upgrade
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
+from fakes.site import report, run_of
 
 from .test_plan_role import bare, planned, running
 
@@ -37,6 +39,12 @@ def test_only_a_new_member_is_a_step_and_ansible_applies_it() -> None:
 def test_a_user_that_does_not_exist_is_refused() -> None:
     (problem,) = planned(running(), users=["deplyo"]).problems
     assert problem.item == "engine_users" and "deplyo" in problem.reason and "create the user" in problem.fix
+
+
+def test_check_mode_after_tasks_of_the_user_plans_a_user_that_they_can_create() -> None:
+    plan = planned(running(), users=["deploy"], _users_can_follow=True)
+    (step,) = [step for step in plan.steps if step.item == "user deploy"]
+    assert not plan.problems and "an earlier task creates this user" in step.impact
 
 
 @pytest.mark.parametrize(("group", "is_member"), [(grp.getgrgid(pwd.getpwnam("root").pw_gid).gr_name, True), ("no-such-group", False)])
@@ -142,3 +150,10 @@ def test_a_failed_upgrade_leaves_the_engine_held(monkeypatch: pytest.MonkeyPatch
 @pytest.mark.parametrize("manager", ["apt", "dnf"])
 def test_without_the_variable_a_hold_is_that_of_the_administrator(monkeypatch: pytest.MonkeyPatch, manager: str) -> None:
     assert upgrade(Packages(manager), monkeypatch, scope="all", engine_hold=False) == []
+
+
+@pytest.mark.parametrize(("checks", "has_own_plays", "can_follow"), [(True, True, True), (False, True, False), (True, False, False)])
+def test_only_a_check_of_an_own_playbook_can_lack_a_user(checks: bool, has_own_plays: bool, can_follow: bool) -> None:
+    variables = {"engine_users": ["deploy"], "ansible_check_mode": checks, "live_manager_info": report(1, "manager")}
+    run = run_of({"m1": variables}, check_mode=True, has_own_plays=lambda: has_own_plays)
+    assert parse_role(configure_engine(run)["_role"]).users_can_follow is can_follow
