@@ -21,7 +21,7 @@ from itertools import pairwise, product
 from pathlib import Path
 
 import pytest
-from flushes.judge import stranger, user_faults
+from flushes.judge import OUTSIDE, stranger, task_reaches, user_faults
 from flushes.steps import FLUSHES, STRANGER, USER_RULES
 from stories import firewalld
 from stories.earlier_release import Release, has_commit
@@ -74,6 +74,8 @@ OVERRULING = {
     ),
 }
 """How to add and remove rules that replace the mark of Docker, and whether the network still works with them."""
+NOT_PRINTED = {"a set": "ip saddr @admins accept", "incompatible": "meta l4proto tcp ct original proto-dst 81 drop"}
+"""iptables prints the first rule without its match, and refuses the whole table because of the second one."""
 LOCKDOWN = "iptables -w -F INPUT; iptables -w -A INPUT -p tcp --dport 22 -j ACCEPT; iptables -w -A INPUT -j DROP"
 DELETE_RULES = "sed s/^-A/-D/ | xargs -rL1 iptables -w -t mangle"
 IN_EACH_NETWORK = "for network in $(find /run/docker/netns -name '*-*'); do nsenter --net=$network nft {}; done"
@@ -607,19 +609,54 @@ def test_each_client_gets_after_a_flush_what_docker_user_gave_it_before(machines
         machines.everywhere(USER_RULES["no rule"].command)
 
 
+def assert_closed(machines: Machines, node: str) -> None:
+    """No client gets in, and no task gets out. The swarm and its networks still work."""
+    assert not any(machines.curl(f"--connect-timeout 2 http://{machines.addresses[node]}:{port}") for port in (OPEN, OF_CONTAINER))
+    assert not task_reaches(machines, node, OUTSIDE)
+    assert worker_reaches_manager(machines)
+    ping_commands(machines, "web")
+
+
 def test_the_ports_stay_closed_while_docker_user_cannot_be_loaded(machines: Machines, ansible: Ansible) -> None:
     node = machines.manager
     urls = [f"http://{machines.addresses[node]}:{port}" for port in (OPEN, OF_CONTAINER)]
     rule = "-A DOCKER-USER -m set --match-set bans src -j DROP"
     machines.shell(node, f"ipset create bans hash:ip; iptables -w {rule}; sleep {WINDOW}")
+    since = machines.shell(node, "date +%s").strip()
     machines.shell(node, f"systemctl stop {GUARD}; {FLUSH}; sleep 1; ipset destroy bans; systemctl start {GUARD}")
     await_journal(machines, node, rule)
-    assert not any(map(machines.curl, urls))
+    await_journal(machines, node, "restored the rules of Docker", since)
+    assert_closed(machines, node)
     assert rule in ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").refused()
     machines.shell(node, f"ipset create bans hash:ip; iptables -w {rule}")
     ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
-    assert all(map(machines.curl, urls))
+    assert all(map(machines.curl, urls)) and task_reaches(machines, node, OUTSIDE)
     machines.shell(node, f"iptables -w -F DOCKER-USER; sleep {WINDOW}; ipset destroy bans")
+
+
+@pytest.mark.parametrize("rule", NOT_PRINTED.values(), ids=list(NOT_PRINTED))
+def test_the_guard_loads_no_chain_that_iptables_cannot_print(machines: Machines, rule: str) -> None:
+    node, url = machines.manager, f"--connect-timeout 2 http://{machines.addresses[machines.manager]}:{OF_CONTAINER}"
+    load = f"""nft 'add set ip filter admins {{ type ipv4_addr; elements = {{ {OUTSIDE} }}; }}; insert rule ip filter DOCKER-USER {rule}'
+        iptables -w -A DOCKER-USER -s {STRANGER} -j DROP"""
+
+    def answers() -> list[bool]:
+        return [bool(machines.curl(url)), bool(machines.curl(f"--interface {STRANGER} {url}"))]
+
+    try:
+        with stranger(machines):
+            since = machines.shell(node, f"date +%s; {load}; sleep {WINDOW}").strip()
+            assert answers() == [True, False]
+            machines.shell(node, "nft flush ruleset")
+            await_journal(machines, node, "has no copy of chain DOCKER-USER", since)
+            await_journal(machines, node, "restored the rules of Docker", since)
+            assert_closed(machines, node)
+            assert answers() == [False, False]
+            machines.shell(node, load)
+            eventually(answers, [True, False].__eq__, 60, "the same answers as before")
+            assert task_reaches(machines, node, OUTSIDE)
+    finally:
+        machines.shell(node, f"nft 'flush chain ip filter DOCKER-USER; delete set ip filter admins'; sleep {WINDOW}", check=False)
 
 
 @pytest.mark.parametrize(

@@ -82,14 +82,14 @@ def traffic_faults(machines: Machines, node: str, twin: str, running: Mapping[in
         # docker-proxy also answers without any rule, but hides the client
         if OUTSIDE not in (seen := machines.curl(f"http://{address}:{port}/cgi-bin/client") or ""):
             faults.append(f"port {port} sees the client {seen!r}")
-    if not _task_reaches(machines, node, OUTSIDE):
+    if not task_reaches(machines, node, OUTSIDE):
         faults.append("a task does not reach the outside")
     if machines.curl(f"http://{address}:{LIMITED}/ --connect-timeout 0.5"):
         faults.append("the limited port is open")
     return faults
 
 
-def _task_reaches(machines: Machines, node: str, address: str) -> bool:
+def task_reaches(machines: Machines, node: str, address: str) -> bool:
     task = "$(docker inspect --format {{.NetworkSettings.SandboxKey}} $(docker ps --quiet --filter name=web.))"
     return bool(machines.shell(node, f"nsenter --net={task} ping -c 1 -W 2 {address} >/dev/null && echo yes", check=False))
 
@@ -112,7 +112,7 @@ def user_faults(machines: Machines, node: str, ports: Collection[int], rules: Us
         answer = machines.curl(f"--interface {STRANGER} --connect-timeout 2 http://{machines.addresses[node]}:{port}/")
         if bool(answer) != is_allowed:
             faults.append(f"port {port} from {STRANGER}: {answer or 'no answer'}")
-    if _task_reaches(machines, node, STRANGER) != rules.outgoing:
+    if task_reaches(machines, node, STRANGER) != rules.outgoing:
         faults.append(f"a task {'does not reach' if rules.outgoing else 'reaches'} {STRANGER}")
     return faults
 

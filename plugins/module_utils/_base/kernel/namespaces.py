@@ -50,20 +50,13 @@ class Namespace:
             return
         previous = os.open(OWN, os.O_RDONLY | os.O_CLOEXEC)
         try:
-            self._enter(self._handle)
+            _enter(self._handle, self.path)
             try:
                 yield
             finally:
-                self._enter(previous)
+                _enter(previous, self.path)
         finally:
             os.close(previous)
-
-    def _enter(self, handle: int) -> None:
-        # os.setns exists only since Python 3.12
-        library = ctypes.CDLL(None, use_errno=True)
-        if library.setns(handle, CLONE_NEWNET) != 0:
-            reason = os.strerror(ctypes.get_errno())
-            raise SwarmError(f"Cannot enter the network namespace {self.path}: {reason}. Run as root: set `become: true`.")
 
     def socket(self, family: int, kind: int, protocol: int = 0) -> socket.socket:
         """Open a non-blocking socket here."""
@@ -71,6 +64,14 @@ class Namespace:
             opened = socket.socket(family, kind, protocol)
         opened.setblocking(False)
         return opened
+
+
+def _enter(handle: int, path: str) -> None:
+    # os.setns exists only since Python 3.12
+    library = ctypes.CDLL(None, use_errno=True)
+    if library.setns(handle, CLONE_NEWNET) != 0:
+        reason = os.strerror(ctypes.get_errno())
+        raise SwarmError(f"Cannot enter the network namespace {path}: {reason}. Run as root: set `become: true`.")
 
 
 def docker_with_own_mounts() -> str:
@@ -97,6 +98,18 @@ def in_namespace(name: str) -> Iterator[None]:
     """Run the block in a namespace of dockerd, given by name or path. Raises SwarmError."""
     with closing(docker_namespace(name)) as namespace, namespace.entered():
         yield
+
+
+@contextmanager
+def in_empty_namespace() -> Iterator[None]:
+    """Run the block, and the programs that it starts, in a new namespace that ends with it. Raises OSError and SwarmError."""
+    with open(OWN, "rb") as previous:
+        if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
+            raise OSError(ctypes.get_errno(), "Cannot create a network namespace")
+        try:
+            yield
+        finally:
+            _enter(previous.fileno(), OWN)
 
 
 def has_namespace(name: str) -> bool:

@@ -125,8 +125,10 @@ def can_restore(host: Host) -> bool:
 
 def closed_problems(user: UserCopy, limits: OldLimits, family: int) -> Iterator[Problem]:
     """Yield why the guard keeps published ports closed."""
-    if user.closes_ports:
+    if user.closes_ports and user.error:
         yield guard.unloadable_problem(user.refused, user.error, family)
+    elif user.closes_ports:
+        yield guard.uncopied_problem(user.refused, family)
     if limits.lost:
         chain, rule = limits.lost[0]
         yield guard.lost_limit_problem(limits.ports, f"-A {chain} {rule}")

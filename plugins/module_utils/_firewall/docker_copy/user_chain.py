@@ -26,6 +26,7 @@ class UserCopy(NamedTuple):
     """The `chains` as their owner has left them. With `is_lost`, a flush has taken them.
 
     If they cannot return, iptables has `refused` this rule with this `error`, and the `closed` ports wait for it.
+    The text of the `unfaithful` chains differs from the rules that the kernel had. Such a chain is `refused` without an error.
     A copy that `is_of_3_0` closes no port, because that guard has left rules for this.
     """
 
@@ -35,6 +36,7 @@ class UserCopy(NamedTuple):
     error: str = ""
     closed: Sequence[str] = ()
     is_of_3_0: bool = False
+    unfaithful: Sequence[str] = ()
 
     @property
     def closes_ports(self) -> bool:
@@ -43,7 +45,7 @@ class UserCopy(NamedTuple):
 
 def filter_table(saved: str) -> dict[str, Sequence[str]]:
     """Return the lines of each chain of the table filter in the output of iptables-save."""
-    return {name: [line.split(" ", 2)[-1] for line in chain.lines] for name, chain in split_table(saved, "filter").items()}
+    return {name: [line[len(f"-A {name} ") :] for line in chain.lines] for name, chain in split_table(saved, "filter").items()}
 
 
 def called(line: str) -> str:
@@ -52,13 +54,18 @@ def called(line: str) -> str:
     return words[-1] if words[-2:-1] in (["-j"], ["-g"]) else ""
 
 
+def is_of_owner(name: str) -> bool:
+    """Return whether a chain belongs neither to Docker nor to this collection."""
+    return name not in OWN_CHAINS and not name.startswith("MESHWORK")
+
+
 def reached(table: Rules, lines: Iterable[str]) -> dict[str, list[str]]:
     """Return the chains of other programs to which these rules lead."""
     chains: dict[str, list[str]] = {}
     waiting = list(lines)
     for line in waiting:
         name = called(line)
-        if name in table and name not in chains and name not in OWN_CHAINS and not name.startswith("MESHWORK"):
+        if name in table and name not in chains and is_of_owner(name):
             chains[name] = list(table[name])
             waiting += chains[name]  # pylint: disable=modified-iterating-list
     return chains

@@ -47,12 +47,17 @@ class StandIns:
         self.others = self._with_policy(self.others._replace(chains=chains), self.others, saved, copy, has_loss)
 
     def close_bridges(self, saved: str, unread: Collection[str], copy: Copy, closes_ports: bool) -> Iterator[str]:
-        """Drop new connections to containers. With `closes_ports`, this includes published ports, also those that come later."""
+        """Drop new connections to containers. With `closes_ports`, drop all that DOCKER-USER can have limited.
+
+        That includes published ports, also those that come later, and the connections of containers to the outside.
+        """
         is_replaced = bool(copy.process and replaced_tables(self._family, set(unread) - {"nat"}))
         rules = []
         if is_replaced or closes_ports:
             rules.append(REPLIES if closes_ports else REPLIES_AND_PORTS)
             rules += [f"! -i {bridge} -o {bridge} -j DROP" for bridge in sorted(copy.networks)]
+        if closes_ports:
+            rules += [f"-i {bridge} ! -o {bridge} -j DROP" for bridge in sorted(copy.networks)]
         if "mangle" not in unread and write_chain(self._host, self._family, saved, BRIDGES, rules) and is_replaced:
             yield f"added chain {BRIDGES.name}, which closes the unpublished ports of containers while Docker lacks the table filter"
 

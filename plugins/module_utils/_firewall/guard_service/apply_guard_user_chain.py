@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 
+from ..._base.kernel.nf_tables import read_rules
 from ..._base.system.host import Host
 from ..backends.apply_iptables import NAME
 from ..backends.apply_iptables_boot import restore_command
@@ -16,7 +17,8 @@ from ..backends.iptables_chain import PUBLISHED
 from ..docker_copy.listing import Rules
 from ..docker_copy.old_limits import OldLimits, still_lost
 from ..docker_copy.plan import Copy, published_ports
-from ..docker_copy.read_copy import closed_problems, replaced_tables
+from ..docker_copy.read_copy import closed_problems, kernel_table
+from ..docker_copy.read_faithfulness import Faithfulness, has_rules_of_owner
 from ..docker_copy.user_chain import UserCopy, checked, filter_table, missing_chains, observed, refused_rule, restore_lines
 from ..ruleset.docker_rules import USER_CHAIN
 from ..ruleset.iptables import split_table
@@ -36,25 +38,30 @@ class UserChain:
         self.restored: Rules = {}
         """The chains that the last check has loaded."""
         self._reported: list[str] = []
+        self._faithfulness = Faithfulness(host, family)
 
     def observe(self, saved: str, unread: Collection[str], docker: Copy) -> None:
         """Only note the rules, since a flush can come before the next check."""
         self._note_old_closing(saved)
-        if "filter" not in unread and docker.program != NFT:
-            self.copy = observed(self.copy, filter_table(saved))
+        if docker.program == NFT:
+            return
+        if "filter" in unread:
+            self._note_unlisted(has_settled=False)
+        else:
+            self._note(observed(self.copy, filter_table(saved)))
 
     def keep(self, saved: str, unread: Collection[str], docker: Copy, has_loss: bool) -> Iterator[str]:
         """Note the rules, or restore them. With `has_loss`, Docker has lost rules. Raises SwarmError."""
         self._note_old_closing(saved)
         self.restored, table = {}, filter_table(saved)
-        is_replaced = "filter" in unread and bool(replaced_tables(self._family, ["filter"]))
         if docker.program == NFT:
             # with this backend, Docker does not use the chain
             self.copy = UserCopy()
-        elif is_replaced or "filter" not in unread:
-            self.copy = checked(self.copy, table, has_loss)
-            if self.copy.is_lost:
-                yield from self._restore(table, is_replaced)
+        elif "filter" not in unread or self._note_unlisted(has_settled=True):
+            copy = checked(self.copy, table, has_loss)
+            self._note(copy)
+            if copy.is_lost:
+                yield from self._restore(table, "filter" in unread)
         if self.old_limits.lost and "filter" not in unread:
             lost = still_lost(self.old_limits, {**table, **self.restored})
             self.old_limits = self.old_limits._replace(lost=lost) if lost else OldLimits()
@@ -64,8 +71,32 @@ class UserChain:
         if "mangle" not in unread:
             yield from self._close_ports(saved)
 
+    def _note(self, copy: UserCopy) -> None:
+        """Take a copy. A new text is compared with the kernel. If a tool is still at work, the next check does that."""
+        if copy is self.copy or copy.is_lost or not copy.chains:
+            self.copy = copy
+        elif (unfaithful := self._faithfulness.unfaithful(copy.chains)) is not None:
+            self.copy = copy._replace(unfaithful=unfaithful)
+
+    def _note_unlisted(self, has_settled: bool) -> bool:
+        """Note which chains have changed while iptables cannot list their table. Returns whether a tool has replaced it."""
+        kernel = self._faithfulness.read_unlisted()
+        if kernel is None:
+            return False
+        if not self._faithfulness.is_reached():
+            return bool(read_rules(kernel_table(self._family, "filter")))
+        if has_rules_of_owner(kernel[USER_CHAIN]):
+            changed = self._faithfulness.changed(kernel)
+            self.copy = UserCopy({name: self.copy.chains.get(name, ()) for name in kernel}, unfaithful=changed)
+        elif has_settled and not self.copy.is_lost:
+            self.copy = UserCopy()
+        return False
+
     def _restore(self, table: Rules, is_replaced: bool) -> Iterator[str]:
         chains = missing_chains(self.copy, table)
+        if unfaithful := [name for name in chains if name in self.copy.unfaithful]:
+            self.copy = self.copy._replace(refused=unfaithful[0], error="")
+            return
         lines = restore_lines(chains, table)
         errors = "iptables cannot read the table filter"
         if not is_replaced:
@@ -74,7 +105,10 @@ class UserChain:
         if errors:
             self.copy = self.copy._replace(refused=refused_rule(lines, errors), error=" ".join(errors.splitlines()[:2]))
             return
-        self.restored, self.copy = chains, checked(UserCopy(self.copy.chains), {**table, **chains}, has_loss=False)
+        copy = checked(UserCopy(self.copy.chains), {**table, **chains}, has_loss=False)
+        # what the tool has loaded is not yet compared with the kernel
+        self.restored, self.copy = chains, copy._replace(unfaithful=[name for name in copy.chains if name not in chains])
+        self._note(copy)
         others = ", ".join(name for name in chains if name != USER_CHAIN)
         yield f"restored chain {USER_CHAIN}{f' with {others}' if others else ''} ({NAME[self._family]})"
 

@@ -90,13 +90,23 @@ def hidden_message(network: str) -> str:
     return unprotected_message([network], f"{fix}. Otherwise, drain this node, and set it active again")
 
 
+STAYS_CLOSED = "The published ports of this node stay closed, and its containers cannot connect to the outside"
+
+
 def unloadable_problem(rule: str, error: str, family: int) -> Problem:
     """Return why the guard keeps all published ports closed."""
-    reason = (
-        f"a flush removed its rules, and the guard cannot load `{rule}` again ({error.rstrip('.')}). "
-        "The published ports of this node stay closed"
-    )
+    reason = f"a flush removed its rules, and the guard cannot load `{rule}` again ({error.rstrip('.')}). {STAYS_CLOSED}"
     fix = "create what this rule needs, or load your rules into DOCKER-USER again"
+    return Problem(f"chain DOCKER-USER (IPv{family})", reason, fix)
+
+
+def uncopied_problem(chain: str, family: int) -> Problem:
+    """Return why the guard keeps all published ports closed, and loads nothing."""
+    reason = (
+        f"a flush removed its rules, and the guard has no copy of chain {chain}, "
+        f"because iptables cannot print all rules that nft has written. {STAYS_CLOSED}"
+    )
+    fix = "load your rules into DOCKER-USER again. If you write them with iptables, the guard restores them after the next flush"
     return Problem(f"chain DOCKER-USER (IPv{family})", reason, fix)
 
 

@@ -733,10 +733,11 @@ def test_a_flush_that_leaves_such_a_table_opens_nothing(guarded: Guarded) -> Non
     shell(f"iptables -t raw -F; iptables -F DOCKER-INGRESS; {LIMIT}")
     journal = flush(guarded, f"{FLUSH}; nft 'table ip filter {{ chain FORWARD {{ type filter hook forward priority 0; {NATIVE}; }}; }}'")
     assert "Give your table another name" in journal[-1]
-    expected = {OUTGOING: True, UNPUBLISHED: False, IN_HOST_MODE: False}
+    expected = {OUTGOING: False, UNPUBLISHED: False, IN_HOST_MODE: False}
     assert guarded.connections(expected) == expected
     shell("nft delete table ip filter")
     guarded.check()
+    expected[OUTGOING] = True
     assert guarded.connections(expected) == expected
     assert "-j DOCKER-FORWARD" in listed("iptables -S") and "UNPUBLISHED" not in listed("iptables-save")
 

@@ -167,14 +167,14 @@ def lose_set(guarded: Guarded) -> list[str]:
 @pytest.mark.parametrize("fix", [SET, LIMIT], ids=["its set returns", "the chain is loaded again"])
 def test_the_ports_stay_closed_while_the_copy_cannot_be_loaded(guarded: Guarded, fix: str) -> None:
     assert f"`{NEEDS_SET}`" in lose_set(guarded)[0]
-    closed = {IN_HOST_MODE: False, ALLOWED: False, IN_MESH: False, OUTGOING: True}
+    closed = {IN_HOST_MODE: False, ALLOWED: False, IN_MESH: False, OUTGOING: False}
     assert guarded.connections(closed) == closed
     assert guarded.check() == [] and guarded.docker.awaits_user_chain
     (problem,) = read_closed(guarded)
     assert NEEDS_SET in problem.reason and "office doesn't exist" in problem.reason
     shell(fix)
     guarded.check()
-    expected = {IN_HOST_MODE: False, ALLOWED: True, IN_MESH: True}
+    expected = {IN_HOST_MODE: False, ALLOWED: True, IN_MESH: True, OUTGOING: True}
     assert guarded.connections(expected) == expected
     assert read_closed(guarded) == [] and "MESHWORK" not in listed("iptables -t mangle -S FORWARD")
 
@@ -196,6 +196,86 @@ def test_they_stay_closed_through_a_pause_a_flush_and_a_restart_of_docker(guarde
     del guarded.files[guard.WANTED_LINK]
     guarded.stop()
     assert guarded.reaches(IN_HOST_MODE)
+
+
+ADMINS = f"nft 'add set ip filter admins {{ type ipv4_addr; elements = {{ {CLIENT} }}; }}'"
+ALL_CLOSED = {IN_HOST_MODE: False, ALLOWED: False, IN_MESH: False, OUTGOING: False}
+NOT_PRINTED = {
+    "a set": "ip saddr @admins accept",
+    "a set that drops": "ip saddr != @admins ip daddr 192.0.2.7 drop",
+    "a list": "tcp dport { 81, 82 } accept",
+    "a range": "ip saddr 192.0.2.1-192.0.2.9 drop",
+    "a comparison": "ip saddr < 9.0.0.0 drop",
+    "one field twice": "ip saddr 192.0.2.0/25 ip saddr != 192.0.2.7 drop",
+    "a verdict map": "ip saddr vmap { 192.0.2.7 : drop }",
+    "an incompatible rule": "meta l4proto tcp ct original proto-dst 81 drop",
+    "a rule at which iptables fails": "ip dscp 5 drop",
+}
+"""Rules of nft that iptables prints wrongly, or not at all."""
+
+
+def flush_with_nft(guarded: Guarded, chain: str, rule: str) -> list[str]:
+    """The guard has a copy from before the rule."""
+    shell(BAN)
+    guarded.check()
+    shell(f"{ADMINS}; nft 'insert rule ip filter {chain} {rule}'")
+    assert "DOCKER-USER" not in str(guarded.check()) and read_closed(guarded) == []
+    assert guarded.reaches(ALLOWED) and guarded.reaches(OUTGOING)
+    shell(FLUSH)
+    return guarded.check()
+
+
+@pytest.mark.parametrize(
+    ("chain", "name"), [*(("DOCKER-USER", name) for name in NOT_PRINTED), ("f2b-web", "a set"), ("f2b-web", "an incompatible rule")]
+)
+def test_a_chain_that_iptables_cannot_print_is_not_loaded(guarded: Guarded, chain: str, name: str) -> None:
+    assert f"no copy of chain {chain}," in flush_with_nft(guarded, chain, NOT_PRINTED[name])[0]
+    assert user_rules() == [] and guarded.connections(ALL_CLOSED) == ALL_CLOSED
+    guarded.start()
+    guarded.check()
+    assert user_rules() == [] and len(read_closed(guarded)) == 1
+    shell(f"{LIMIT}; {ADMINS}; nft 'add rule ip filter DOCKER-USER {NOT_PRINTED[name]}'")
+    guarded.check()
+    expected = {**dict.fromkeys(ALL_CLOSED, True), IN_HOST_MODE: False}
+    assert guarded.connections(expected) == expected and read_closed(guarded) == []
+
+
+@pytest.mark.parametrize(
+    ("chain", "rule"),
+    [
+        ("DOCKER-USER", 'ip saddr 192.0.2.0/25 iifname eth0 tcp dport 81 drop comment "old office"'),
+        ("INPUT", NOT_PRINTED["a set"]),
+        ("INPUT", NOT_PRINTED["an incompatible rule"]),
+    ],
+)
+def test_other_rules_of_nft_leave_the_copy_valid(guarded: Guarded, chain: str, rule: str) -> None:
+    shell("iptables -A INPUT -p tcp --dport 81 -j DROP")
+    assert flush_with_nft(guarded, chain, rule)[0].startswith("restored chain DOCKER-USER with f2b-web")
+    assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(ALLOWED)
+
+
+def test_the_tool_can_load_the_chain_that_has_no_copy(guarded: Guarded) -> None:
+    rule = f"{ADMINS}; nft insert rule ip filter f2b-web ip saddr != @admins iifname eth0 ip daddr {AGENT} drop"
+    shell(f"{BAN}; {rule}")
+    flush(guarded, f"{FLUSH}; iptables -N f2b-web; {rule}")
+    assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(ALLOWED)
+
+
+def test_a_flush_between_the_text_and_its_comparison_keeps_the_copy(guarded: Guarded, monkeypatch: pytest.MonkeyPatch) -> None:
+    shell(LIMIT)
+    guarded.check()
+    run, flushes = guarded.run, [FLUSH]
+
+    def flushed(command: Command) -> Finished:
+        done = run(command)
+        if command.argv == ("iptables-save",) and flushes:
+            shell(flushes.pop())
+        return done
+
+    monkeypatch.setattr(guarded, "run", flushed)
+    guarded.docker.observe()
+    guarded.check()
+    assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(ALLOWED)
 
 
 OF_3_0_0 = json.loads((Path(__file__).parents[2] / "released/guard_3_0_0.json").read_text())
