@@ -16,7 +16,7 @@ NO_COMMAND, IN_WORDS, NOT_HEALED = "no command", "in words", "not healed"
 ADDITIONS = {
     r"^(iptables\S*(?: -t \w+)?) -[IA] (\S+)(?: \d+)? ": r"\1 -D \2 ",
     r"^ip rule add ": "ip rule delete ",
-    r"^ufw route prepend ": "ufw route delete ",
+    r"^ufw route (?:prepend )?(?=allow )": "ufw route delete ",
 }
 """The commands that add an exception, and those that remove it."""
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ..._firewall.ruleset.model import Ruleset
 from .follow import Journey, Stop
 from .model import DETOUR, LIMITED, LOST, OF_ROUTES, REVERSE_PATH, UNROUTABLE, Fix, Flow, Obstacle, Passage
+from .neighbor_rules import is_stray
 from .owners import Installed, named, owner_of_route, owner_of_rule
 from .route_fixes import ignored_advertisements, parameter_of, route_fix
 from .routes import Routing
@@ -38,6 +39,9 @@ def passage_of(flow: Flow, ruleset: Ruleset, routing: Routing, installed: Instal
         fix, place, target = rule_fix(flow, stop, stop.place, ruleset, installed)
         cause = named(stop.place) + (f", and {stop.entry}" if stop.entry.text else "")
         obstacles.append(_obstacle(stop, cause, owner_of_rule(stop.place), fix))
+        if is_stray(stop.place, ruleset):
+            # its deletion changes the positions of the later rules, and these can be intended
+            break
         # an exception is for one direction
         directions = [int(stop.packet.is_reply)] if target else [0, 1]
         for direction in directions:

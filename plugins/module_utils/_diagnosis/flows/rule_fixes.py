@@ -5,6 +5,7 @@
 """Chooses the fix for a rule. A command of its owner comes first, because that change survives a reload.
 
 A rule of another program stays, since it can also serve other clients. An exception before it covers only the packets of Docker.
+No command leads a client past another rule that chooses clients.
 """
 
 from __future__ import annotations
@@ -25,10 +26,12 @@ from ..._firewall.ruleset.walk import translate
 from .exceptions import between_nodes, exceptions, for_peer, for_port
 from .follow import Stop, before_dnat
 from .model import DENIED, EGRESS, MISDIRECTED, NODE, Fix, Flow
+from .neighbor_rules import choosing_rule, is_stray
 from .owners import CROWDSEC, FAIL2BAN, FIREWALLD, UFW, Installed, owner_of_rule
 from .rule_edits import deletion, exception_target, insertion, only_closes_port
 
 UFW_FORWARD = "ufw-user-forward"
+OF_UFW_COMMAND = ("ufw-user-", "ufw6-user-")
 _FIREWALLD_CHAIN = re.compile(r"(?:filter|nat|mangle)_(?:FWD|PRE)_(policy_)?(.+?)(?:_pre|_deny|_allow|_post)?")
 
 
@@ -52,9 +55,15 @@ def rule_fix(flow: Flow, stop: Stop, place: Place, ruleset: Ruleset, installed: 
     if owner == FIREWALLD:
         return _firewalld(flow, stop, place), before, "ACCEPT"
     if "ufw" in installed.programs and _follows_ufw(stop, place, ruleset):
-        return Fix("Allow these packets in ufw", _ufw(flow, stop, place)), before, "ACCEPT"
+        # only a rule of the user needs an exception at the top
+        skipped = [rule for rule in place.chain.rules if rule is not place.rule] if place.chain.name.startswith(OF_UFW_COMMAND) else []
+        fix = _without_exception(flow, stop, place, skipped, ruleset)
+        return fix or Fix("Allow these packets in ufw", _ufw(flow, stop, place)), before, "ACCEPT"
+    if place.rule and is_stray(place, ruleset):
+        return deletion(place, place.rule, installed), place, ""
     if stop.kind == DENIED:
-        return insertion(before, exceptions(flow, stop), installed), before, exception_target(before)
+        fix = _without_exception(flow, stop, before, before.chain.rules[before.position :] if before.rule else (), ruleset)
+        return fix or insertion(before, exceptions(flow, stop), installed), before, exception_target(before)
     if place.rule and (place.chain.name in PORT_CHAINS or place.chain.table.endswith(DOCKER_TABLE)):
         return deletion(place, place.rule, installed), place, ""
     before = next(_entrances(ruleset, place, stop.packet, stop.hook), place)
@@ -63,6 +72,12 @@ def rule_fix(flow: Flow, stop: Stop, place: Place, ruleset: Ruleset, installed: 
     if stop.hook == "POSTROUTING":
         return insertion(before, exceptions(flow, stop), installed, "MASQUERADE", "Translate these packets first"), before, "MASQUERADE"
     return insertion(before, exceptions(flow, stop), installed), before, "ACCEPT"
+
+
+def _without_exception(flow: Flow, stop: Stop, place: Place, skipped: Sequence[Rule], ruleset: Ruleset) -> Fix | None:
+    """Return advice without a command if an exception would admit clients that one of the `skipped` rules keeps out."""
+    rule = choosing_rule(ruleset, place.chain, skipped, stop.packet) if flow.is_inbound and not stop.packet.is_reply else None
+    return Fix(f"Change or delete this rule. An exception before it would also skip `{rule.text}`") if rule else None
 
 
 def _entrances(ruleset: Ruleset, place: Place, packet: Packet, hook: str) -> Iterator[Place]:
@@ -155,7 +170,9 @@ def _ufw(flow: Flow, stop: Stop, place: Place) -> Sequence[str]:
         match = f"in on {flow.incoming} out on {packet.outgoing}"
     else:
         match = f"in on {flow.incoming} proto {flow.protocol} to {flow.destination} port {flow.port}"
-    return [shlex.join(f"ufw route prepend allow {match}".split())]
+    # at the end, it stays behind the bans of the user
+    verb = "prepend allow" if place.chain.name.startswith(OF_UFW_COMMAND) else "allow"
+    return [shlex.join(f"ufw route {verb} {match}".split())]
 
 
 def _for_host(firewall: str, flow: Flow, stop: Stop, place: Place) -> Sequence[str]:

@@ -121,7 +121,7 @@ HEALTHY = {
     ),
 }
 INTENDED = {
-    "ufw-docker": (UFW_DOCKER, OPEN, "ufw route prepend allow out on docker_gwbridge proto tcp from any to any port 8080"),
+    "ufw-docker": (UFW_DOCKER, OPEN, "ufw route allow out on docker_gwbridge proto tcp from any to any port 8080"),
     "a ban by a route": (f"ip route add unreachable {CLIENT}", LIMITED, f"ip route del unreachable {CLIENT}/32"),
     "a forbidden server": (
         f"iptables -I DOCKER-USER -d {SERVER} -j DROP",
@@ -259,6 +259,33 @@ def test_the_hint_for_outgoing_connections_opens_no_port(node):
     shell("\n".join(lines([outgoing])))
     assert not node.connects(*OPEN, SHORT)
     assert incoming.subject == "port 9100/tcp"
+
+
+BAN_OF_STRANGER = f"iptables -N f2b-web; iptables -A DOCKER-USER -j f2b-web; iptables -A f2b-web -s {STRANGER} -j REJECT"
+ONLY_CLIENT = f"iptables -A DOCKER-USER -s {CLIENT} -j RETURN; iptables -A DOCKER-USER -i eth0 -p tcp --dport 8080 -j DROP"
+
+
+@pytest.mark.parametrize("rules", [BAN_OF_STRANGER, ONLY_CLIENT], ids=["a ban", "an allow-list"])
+def test_a_stray_rule_is_deleted_and_the_later_ones_still_count(node, rules):
+    inject(node, f"iptables -A DOCKER-USER -j DROP; {rules}", LIMITED)
+    assert lines(node.findings()) == ["iptables -D DOCKER-USER -j DROP"]
+    shell("iptables -D DOCKER-USER -j DROP")
+    assert node.connects(*LIMITED, LONG) and node.connects(*OUT, LONG)
+    assert not node.connects(*OPEN, SHORT)
+
+
+@pytest.mark.parametrize("rules", [BAN_OF_STRANGER, ONLY_CLIENT], ids=["a ban", "an allow-list"])
+def test_no_exception_leads_past_a_rule_that_chooses_clients(node, rules):
+    inject(node, f"iptables -A DOCKER-USER -p tcp --dport 8080 -j DROP; {rules}", LIMITED)
+    (finding,) = node.findings()
+    assert "would also skip `-A " in finding.whole_fix
+    assert lines([finding, *node.hints()]) == []
+
+
+def test_the_end_of_an_allow_list_is_not_deleted(node):
+    allowed = "iptables -A DOCKER-USER -s 192.0.2.7 -j RETURN"
+    inject(node, f"{allowed}; iptables -A DOCKER-USER -j DROP; iptables -A DOCKER-USER -j RETURN", LIMITED)
+    assert all(line.startswith("iptables -I DOCKER-USER 2 ") for line in lines(node.findings()))
 
 
 def test_only_a_lost_rule_of_docker_needs_its_restart(node):
