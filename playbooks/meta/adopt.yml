@@ -8,6 +8,6 @@ options:
     type: str
     required: true
   adopt_encrypt:
-    description: Encrypt the credentials with the vault password of the run, and refuse without one. V(false) writes them in cleartext.
+    description: Encrypt the credentials. The run then needs a vault password. V(false) writes them in cleartext.
     type: bool
     default: true

@@ -8,13 +8,13 @@ options:
     type: str
     required: true
   exec_command:
-    description: The program and its arguments, as a text or as a list. Without it, the playbook prints the line for a shell.
+    description: The program and its arguments, as a text or as a list. Without it, the playbook prints the command that opens a shell.
     type: raw
   exec_node:
     description: Use a task on this host.
     type: str
   exec_user:
-    description: The user in the container, in place of that of the service.
+    description: Run the command as this user, and not as the user of the service.
     type: str
   exec_timeout:
     description: How many seconds the playbook waits for the command.

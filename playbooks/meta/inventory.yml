@@ -17,13 +17,15 @@ options:
   swarm_data_path_addr:
     description: The address or interface for container traffic. By default C(swarm_address).
   swarm_availability:
-    description: The availability of the node. If unset, it joins as V(active), and later changes with C(docker node update) stay.
+    description: Whether the node gets tasks. Without this variable, a new node is V(active), and runs leave the availability as it is.
   swarm_labels:
-    description: The labels of the node. A label goes with its line. Those of others stay, unless C(nodes_merge_labels) is V(false).
+    description: >-
+      The labels of the node. If you delete a label here, the next run removes it from the node.
+      Labels that you have set in another way stay, unless C(nodes_merge_labels) is V(false).
   swarm_settings:
     description: The settings of the swarm.
   swarm_signing_ca_key:
-    description: The key of C(signing_ca_cert), in PEM, without a passphrase. If unset, an external CA must sign for that certificate.
+    description: The private key of C(signing_ca_cert), in PEM, without a passphrase. Without the key, that certificate needs an external CA.
   swarm_unlock_key:
     description: The unlock key of a swarm with autolock. If unset, C(site) reads it from another live manager.
   swarm_ingress:
@@ -31,11 +33,11 @@ options:
   swarm_networks:
     description: The networks of the swarm.
   swarm_local_networks:
-    description: The networks that each host of a group has for itself.
+    description: Networks that exist separately on each host, such as bridges.
   swarm_host_local_networks:
-    description: More local networks of one host.
+    description: The local networks of one host, in addition to C(swarm_local_networks).
   swarm_gwbridge:
-    description: C(docker_gwbridge), which connects containers to networks outside of the swarm.
+    description: The settings of C(docker_gwbridge), which connects containers to networks outside of the swarm.
   swarm_secrets:
     description: The secrets.
   swarm_configs:
@@ -43,7 +45,7 @@ options:
   swarm_registries:
     description: The credentials of private registries.
   swarm_images:
-    description: How images reach the nodes. If it is set, also to C({}), the nodes pull them before an update.
+    description: How images reach the nodes. With any value, even C({}), the nodes pull each image before its update begins.
     options:
       digests:
         description: Resolve tags to the digests in their registries, on every run. A tag with a new image updates its services.
@@ -66,21 +68,21 @@ options:
   swarm_job_notifications:
     description: The URLs that jobs with a schedule call when they end.
   swarm_attachments:
-    description: The networks of containers that another tool has created on the host.
+    description: Connects the containers of other tools to networks of the swarm.
   swarm_published:
     description: Which clients can reach published ports.
   swarm_firewall_state:
-    description: V(absent) removes the firewall rules of the collection. It overrides C(firewall_state), which other roles use, too.
+    description: V(absent) removes the firewall rules of the collection. Prefer it to C(firewall_state), because other roles use that name, too.
     version_added: 1.6.0
   swarm_floating_addresses:
-    description: The addresses that move between the hosts that have them in this list. An empty list removes them.
+    description: IP addresses that move to another host if their host fails. An empty list removes them.
   swarm_checks:
     description: HTTP requests that show whether the applications work.
     options:
       service:
-        description: The name of the service, with the prefix of its stack. With a URL, the service whose release it judges.
+        description: The name of the service, with the prefix of its stack. With a URL, the check must pass after each deploy of this service.
       stack:
-        description: With a URL, the stack whose release it judges.
+        description: With a URL, the check must pass after each deploy of this stack.
       port:
         description: A published port of the service, or a port of its containers.
       path:
@@ -100,13 +102,13 @@ options:
       validate_certs:
         description: Verify the certificate. By default only for a URL.
   swarm_compare:
-    description: Compare the published ports and the checks before and after each run that changes something. By default V(true).
+    description: Fail if a published port or a check worked before the run, and no longer works after it. By default V(true).
   swarm_compare_timeout:
-    description: How many seconds this comparison waits for a port or a check. By default V(120).
+    description: How many seconds C(swarm_compare) waits for a port or a check. By default V(120).
   swarm_require_answer:
     description: >-
-      Fail if a TCP port of a service or a container that the run creates or changes does not answer. By default V(true).
-      With V(false), the run only names it.
+      Fail if a new or changed service or container does not answer on its TCP ports. By default V(true).
+      With V(false), the run only reports these ports.
     version_added: 1.10.0
   swarm_progress:
     description: Show the progress of services. By default V(true).
@@ -116,13 +118,15 @@ options:
     description: The names of variables that belong to other roles. The collection does not read them, and does not report them as typos.
     version_added: 1.6.0
   swarm_wait_timeout:
-    description: How many seconds each step can take. It is the default of each C(*_wait_timeout), which otherwise is 120 to 300.
+    description: >-
+      How many seconds each step can take. It is the default of each C(*_wait_timeout).
+      Without it, a deploy waits 300 seconds, and other steps 120 to 300.
   swarm_allow_interruption:
     description: >-
-      Allow work during which the swarm has no majority, as with one or two managers, changes of publishing modes that stop all tasks of a service,
-      a drain that stops a service, and the replacement of a full overlay network.
+      Accept downtime that a run otherwise refuses. You need it to restart a manager in a swarm with only one or two managers.
+      It also allows a drain or a new publishing mode that stops a service, and the replacement of a full overlay network.
       It is the default of each C(*_allow_interruption).
   swarm_exclusive:
-    description: Remove the services and networks that the collection created and that have no entry. It is the default of each C(*_exclusive).
+    description: Remove a service or a network when you delete its entry. Objects of other tools stay. It is the default of each C(*_exclusive).
   swarm_prune_follows:
-    description: Set it if the role C(prune) ends your own plays. The other roles then leave their removals to it.
+    description: Set it to V(true) if C(prune) is the last role of your playbook. The other roles then leave their removals to C(prune).

@@ -4,6 +4,6 @@
 ---
 options:
   scale_services:
-    description: The number of replicas by the name of the service.
+    description: The names of services, each with its number of replicas.
     type: dict
     required: true

@@ -9,10 +9,10 @@ options:
     elements: str
     required: true
   file:
-    description: Compose files in place of those of the entry, separated by commas. The stack then needs no entry in C(swarm_stacks).
+    description: The Compose files to deploy, separated by commas. They replace C(files) of the entry. The stack then needs no entry in C(swarm_stacks).
     type: str
   stack_options:
-    description: Options that override those of the entry. The variables of C(env) that it does not name stay.
+    description: Options that override the entry in this run. In C(env), only the variables that you name change.
     type: dict
   deploy_queue_timeout:
     description: How many seconds the playbooks C(stack) and C(service) wait for earlier deploys of the same objects.

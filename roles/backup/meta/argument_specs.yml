@@ -19,7 +19,7 @@ argument_specs:
         type: str
         default: ""
       backup_allow_interruption:
-        description: Allow a backup during which the swarm has no majority.
+        description: Continue even if the swarm loses its majority meanwhile, as it does with one or two managers.
         type: bool
         default: false
       backup_drain:

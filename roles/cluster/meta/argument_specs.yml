@@ -112,7 +112,7 @@ argument_specs:
         default: ""
       cluster_ignored_states:
         description:
-          - States of hosts that are correct, as behind NAT, and so do not stop the run.
+          - Problems of hosts that do not stop the run. Use it for a false alarm, as behind NAT.
         type: list
         elements: str
         choices: [clock_skewed, address_differs, address_unreachable, address_gone]

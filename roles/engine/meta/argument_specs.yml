@@ -133,7 +133,7 @@ argument_specs:
         choices: [drained, direct, never]
         default: drained
       engine_allow_interruption:
-        description: Allow restarts during which the swarm has no majority.
+        description: Continue even if the swarm loses its majority meanwhile, as it does with one or two managers.
         type: bool
         default: false
       engine_allow_incompatible:

@@ -50,7 +50,7 @@ argument_specs:
         type: bool
       firewall_block_others:
         description:
-          - Whether to block the ports for all other hosts. With V(false), your other rules decide.
+          - Whether to close the ports of the swarm for all hosts that are not peers. With V(false), your other rules decide.
         type: bool
         default: true
       firewall_persistent:

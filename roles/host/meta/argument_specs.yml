@@ -45,8 +45,8 @@ argument_specs:
         default: auto
       host_prune_days:
         description:
-          - A daily timer removes unused images and build cache that are older than this number of days. V(0) removes the timer.
-          - It never removes volumes, or tagged images that did not come from a registry.
+          - Remove unused images and build cache when they are this many days old. A timer does this each day. V(0) turns it off.
+          - Volumes always stay. So do tagged images that did not come from a registry.
         type: int
         default: 0
       host_gwbridge:

@@ -22,7 +22,14 @@ argument_specs:
         type: list
         elements: str
       live_manager_needs:
-        description: What the run must see of the swarm. docs/contributing/architecture.md explains each value.
+        description:
+          - The conditions that the role tests. It fails if one of them is false.
+          - With V(swarm), no two hosts of the play may be in different swarms.
+          - With V(members), the managers of each host must be known.
+          - With V(manager), a manager must be live. V(managers) also passes if all managers of the inventory answer.
+          - With V(join), new hosts must be able to join a swarm, or to create one.
+          - With V(nodes), each node that is up must be in the play.
+            V(firewalls) requires this only if a host joins, and V(networks) only for a new subnet.
         type: list
         elements: str
         choices: [swarm, members, manager, managers, join, firewalls, nodes, networks]

@@ -34,7 +34,7 @@ argument_specs:
         choices: ["", active, pause, drain]
         default: ""
       maintenance_services:
-        description: Services that must run all their tasks at the end, each with its C(name). The role waits for the tasks that ran before anyway.
+        description: More services that must run all their tasks at the end, each with its C(name). The role always waits for those that ran before.
         type: list
         elements: dict
         default: []
@@ -64,7 +64,7 @@ argument_specs:
     description: If that fails, updates the lists of the package manager, and tries again.
     options:
       maintenance_packages:
-        description: The names of the packages.
+        description: The names of the packages to install.
         type: list
         elements: str
         required: true

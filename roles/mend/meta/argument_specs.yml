@@ -19,7 +19,7 @@ argument_specs:
         choices: [drained, direct, never]
         default: drained
       mend_allow_interruption:
-        description: Allow restarts during which the swarm has no majority of its managers.
+        description: Continue even if the swarm loses its majority meanwhile, as it does with one or two managers.
         type: bool
         default: false
       mend_wait_timeout:

@@ -25,11 +25,13 @@ argument_specs:
         default: ""
       nodes_labels:
         aliases: [swarm_labels]
-        description: The labels of the node. By default C(swarm_labels). A label goes with its line in the inventory. Those of a play or C(-e) stay.
+        description:
+          - The labels of the node. By default C(swarm_labels).
+          - If you delete a label from the inventory, the next run removes it. A label stays if a play or C(-e) has set it.
         type: dict
         default: {}
       nodes_merge_labels:
-        description: Keep the labels that others have set.
+        description: Keep node labels that you have set in another way, as with the docker CLI. V(false) removes them.
         type: bool
         default: true
       nodes_manager:
@@ -41,7 +43,7 @@ argument_specs:
         type: str
         default: zone
       nodes_accept_data_loss:
-        description: The names of services that may start with an empty or an old volume, because their node is drained, gets other labels, or is replaced.
+        description: The names of services that may start with an empty or an old volume. This can follow a drain, new labels or a replaced node.
         type: list
         elements: str
         default: []

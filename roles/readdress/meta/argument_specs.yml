@@ -20,7 +20,7 @@ argument_specs:
         description: The address or interface for container traffic. If empty, it stays. Default is C(swarm_data_path_addr).
         type: str
       readdress_rejoin:
-        description: A host that leaves the swarm and joins as a new node, also if its addresses stay or its Docker does not start.
+        description: A host that leaves the swarm, and joins as a new node. It needs no new address, and its Docker need not start.
         type: str
         default: ""
       readdress_firewall:
@@ -35,9 +35,9 @@ argument_specs:
         default: false
       readdress_allow_interruption:
         description:
-          - Move the only manager, although its host still has the old address. Docker restarts on it, and on all workers if its advertise
-            address changes.
-          - Also allows C(readdress_rejoin), and the restart of one of two managers.
+          - Accept downtime. You need it for C(readdress_rejoin), and to restart one of two managers.
+          - You also need it to move the only manager while its host still has the old address. Docker then restarts there.
+            If its advertise address changes, Docker also restarts on all workers.
         type: bool
         default: false
       readdress_wait_timeout:

@@ -14,7 +14,7 @@ argument_specs:
         type: raw
         default: 1
       reboot_allow_interruption:
-        description: Continue even if the swarm has no majority meanwhile.
+        description: Continue even if the swarm loses its majority meanwhile, as it does with one or two managers.
         type: bool
         default: false
       reboot_rebalance:

@@ -33,7 +33,7 @@ argument_specs:
         type: str
         default: ""
       restore_replace:
-        description: Set it to the value of O(restore_node) to replace the state on that host.
+        description: If O(restore_node) already has the state of a swarm, repeat its name here to replace this state.
         type: str
         default: ""
       restore_unlock_key:

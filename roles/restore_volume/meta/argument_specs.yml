@@ -27,7 +27,7 @@ argument_specs:
         default: false
         version_added: 1.4.0
       restore_volume_test_command:
-        description: A shell command that judges the result of the drill. By default, the C(test_command) of the backup.
+        description: A shell command that tests the restored data in a drill. By default, the C(test_command) of the backup.
         type: str
         default: ""
         version_added: 1.4.0
@@ -37,12 +37,14 @@ argument_specs:
         default: false
         version_added: 1.4.0
       restore_volume_leave_data:
-        description: Accept that the service goes to another node without the data that this backup lacks.
+        description: Allow a restore on another node, although the backup lacks some volumes of the service. Their files stay on the old node.
         type: bool
         default: false
         version_added: 1.4.0
       restore_volume_replaced:
-        description: For C(undo_restore), the TIME of the folder C(replaced-TIME) to return to. By default, that of the last restore.
+        description:
+          - Each restore keeps the old data in a folder C(replaced-TIME). Give this TIME to choose the data that C(undo_restore) brings back.
+          - By default, the time of the last restore.
         type: str
         default: ""
         version_added: 1.5.0

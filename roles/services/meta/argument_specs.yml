@@ -47,12 +47,14 @@ argument_specs:
         elements: dict
         default: []
       services_networks:
-        description: Names of networks that do not exist yet in check mode. The default is the networks in C(swarm_networks).
+        description: In check mode, the names of networks that count as existing. The default is the networks in C(swarm_networks).
         type: list
         elements: str
         default: []
       services_image_references:
-        description: The references to use in place of images. The default is the result of the role P(meshwork.swarm.images#role).
+        description:
+          - For each image, the exact reference that the tasks use, such as its digest.
+          - The default is the result of the role P(meshwork.swarm.images#role).
         type: dict
         default: {}
       services_manager:

@@ -22,7 +22,9 @@ argument_specs:
         elements: dict
         default: []
       stacks_image_references:
-        description: The references to use in place of images. The default is the result of the role P(meshwork.swarm.images#role).
+        description:
+          - For each image, the exact reference that the tasks use, such as its digest.
+          - The default is the result of the role P(meshwork.swarm.images#role).
         type: dict
         default: {}
       stacks_manager:

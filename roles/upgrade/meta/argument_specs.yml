@@ -15,7 +15,7 @@ argument_specs:
         choices: [all, engine]
         default: all
       upgrade_reboot_policy:
-        description: Reboot a host if that is V(needed), V(always), or V(never).
+        description: When to reboot a host. V(needed) reboots it only if an update needs that.
         type: str
         choices: [needed, always, never]
         default: needed
@@ -28,7 +28,7 @@ argument_specs:
         type: raw
         default: 1
       upgrade_allow_interruption:
-        description: Continue even if the swarm has no majority meanwhile.
+        description: Continue even if the swarm loses its majority meanwhile, as it does with one or two managers.
         type: bool
         default: false
       upgrade_rebalance:

@@ -11,14 +11,14 @@ argument_specs:
       - Changes nothing. M(meshwork.swarm._probe) describes the tests.
     options:
       verify_tcp_ports:
-        description: TCP ports of services that publish none, as lists by the name of the service.
+        description: The TCP ports to test for services that publish no port. Each key is the name of a service, and its value is a list of ports.
         type: dict
         default: {}
       verify_outside_hosts:
         description:
           - Hosts of the inventory that are not in the swarm. They test that the ports of the swarm and limited ports are closed.
           - They need Python, but neither Docker nor root. An empty list turns these tests off.
-          - The default is the first such host that Ansible reaches with SSH, and none with C(--limit).
+          - The default is the first outside host that SSH reaches, or none with C(--limit).
         type: list
         elements: str
         version_added: 1.2.0
