@@ -44,8 +44,8 @@ HOST_PHASES = ("engine", "host", "firewall", "preflight")
 """A month begins with a swarm that runs, and leaves its hosts as they are."""
 PRIVATE = "private/all.yml"
 """A file that Ansible skips if it is missing, since the inventory only has a link to it."""
-MISSING, MISSPELLED = "missing", "misspelled"
-"""Why it skips this file. It also does so if the name of the link misses that of its group."""
+MISSING, MISSPELLED, HIDDEN = "missing", "misspelled", "hidden"
+"""Why it skips this file. It also does so if the name of the link misses that of its group, or if a folder has this name."""
 PLACES = ("", "group-vars", "play", "other-play", "role")
 """Where an entry is written: in the inventory, in `group_vars` beside a playbook, in the `vars` of one of two playbooks, or in a role."""
 type Json = dict[str, Any]
@@ -167,6 +167,7 @@ class Commit:
             **{playbook_of(kind, ""): [_play(_import(kind))] for kind in ("services", "stacks", "containers")},
             **self._own_plays(folder),
             **({PRIVATE: {"private_line": "1", "private_label": "a"}} if gap != MISSING else {}),
+            **({"inventory/group_vars/all/other.yml": {"other": 1}} if gap == HIDDEN else {}),
         }
         for name, content in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)

@@ -12,6 +12,7 @@ from .commits import (
     CONTAINER,
     CONTAINERS,
     DATABASE_FOLDER,
+    HIDDEN,
     MISSING,
     MISSPELLED,
     NEIGHBOR,
@@ -141,8 +142,8 @@ def draw(seed: int, episodes: int = 3) -> Plot:
     return drawing.plot_with_story(episodes) if seed >= MORE_KINDS else drawing.plot(episodes, seed >= LATE_FAILURES)
 
 
-def _with_missing_file(steps: Sequence[Step]) -> list[Step]:
-    return [replace(step, value=MISSING) if step.what == "skip-file" else step for step in steps]
+def _with_gap(steps: Sequence[Step], gap: str) -> list[Step]:
+    return [replace(step, value=gap) if step.what == "skip-file" else step for step in steps]
 
 
 class _Drawing:
@@ -162,7 +163,7 @@ class _Drawing:
         others = [list(self._one(*self._kinds())(self._name())) for _episode in range(episodes - 1)]
         others.insert(self._one(0, 0, 1), story)
         steps = [self._run("site"), *chain.from_iterable(others)]
-        return Plot(self._first, _with_missing_file(steps))
+        return Plot(self._first, _with_gap(steps, MISSING))
 
     def plot_with_places(self, episodes: int) -> Plot:
         self._cast(self._one("web", "shop_app") if self._hero in CONTAINERS else self._hero)
@@ -170,7 +171,12 @@ class _Drawing:
         steps = [Step("place", self._hero, self._one(*PLACES)), self._run("site"), self._run("role", self._hero)]
         for _episode in range(episodes):
             steps += self._one(self._relocation, self._relocation, self._release, self._one(*self._kinds()))(self._hero)
-        return Plot(self._first, _with_missing_file(steps))
+        if self._sometimes(0.3):
+            steps += self._one(self._gap, self._undone_mount)(self._hero)
+        return Plot(self._first, _with_gap(steps, self._one(MISSING, HIDDEN)))
+
+    def _undone_mount(self, name: str) -> Iterator[Step]:
+        yield from (Step(self._one("mount", "move"), name), replace(self._deploy(name), accepts=True), self._run("rollback", name))
 
     def _relocation(self, name: str) -> Iterator[Step]:
         """An entry moves to another file, and can lose a line in the same commit or in the next one."""
@@ -200,7 +206,7 @@ class _Drawing:
             steps += self._chance.choice(kinds)(self._name())
         # these are drawn last, so that a seed keeps the steps with which it has found a fault
         gap = self._one(MISSING, MISSPELLED)
-        steps = [replace(step, value=gap) if step.what == "skip-file" else step for step in steps]
+        steps = _with_gap(steps, gap)
         if self._sometimes(0.12):
             steps[first_episode:first_episode] = self._second_server()
         served = [name for name in self._first.entries if name in PORTS]

@@ -70,8 +70,12 @@ class Node(FakeEngine):
     """The builds on this node, by the tag or the digest with which it has pulled them."""
 
     def prepare(self, task: Json) -> str:
-        """Pull the image of a task. Returns the error, unless the node has it."""
+        """Pull the image of a task. Returns why the node rejects the task."""
         image = task["Spec"]["ContainerSpec"]["Image"]
+        for mount in task["Spec"]["ContainerSpec"].get("Mounts") or ():
+            # moby: validateExclusiveOptions
+            if foreign := [key for key in mount if key.endswith("Options") and key != f"{mount['Type'].capitalize()}Options"]:
+                return f'invalid mount config for type "{mount["Type"]}": field {foreign[0]} must not be specified'
         try:
             self._pull(image)
         except Refusal as refusal:

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.programs("unshare", "ip")
 TESTS = Path(__file__).resolve().parents[2]
 
 
-FOUND_FAULTS = "108 119 128 134 137 258 359 378 1000 1005 1013 1015 1019 1027 1032 1063"
+FOUND_FAULTS = "108 119 128 134 137 258 359 378 1000 1005 1013 1015 1019 1027 1032 1063 3032 3041 3058 3063 3134"
 """These seeds found faults that the first 90 miss."""
 SLOW = ("2-45", "46-90", FOUND_FAULTS, "2001-2030", "3001-3030")
 
