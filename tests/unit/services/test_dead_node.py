@@ -4,6 +4,8 @@
 
 """A wait ends at once if a service may run only on nodes that are down."""
 
+import re
+
 import pytest
 from fakes.scheduling import SchedulingEngine
 
@@ -59,3 +61,18 @@ def test_a_pinned_database_fails_at_once_with_the_name_of_its_node(run_module, e
     started = run_module.clock.now
     assert f"it is pinned to {home}, which is down" in run_module("services", engine, options)["msg"]
     assert run_module.clock.now - started < 5
+
+
+def test_another_hostname_does_not_start_a_database_empty_after_docker_has_forgotten_its_tasks(run_module, engine):
+    def deploy_on(hostname, **options):
+        mounts = [{"source": "db", "target": "/var/lib/postgresql/data", "type": "volume"}]
+        entry = {"name": "db", "image": "postgres:17", "check_image": False, "mounts": mounts, **options}
+        return run_module("services", engine, {"services": [{**entry, "placement": {"constraints": [f"node.hostname=={hostname}"]}}]})
+
+    assert not deploy_on("node2")["failed"]
+    cut_power(engine, "node2")
+    refused = deploy_on("node3")
+    assert refused["failed"] and not refused["changed"] and "node2" in refused["msg"]
+    (label,) = set(re.findall(r"(meshwork\.swarm\.[\w-]+)=node2", refused["msg"]))
+    assert not deploy_on("node3", labels={label: "node2"})["failed"]
+    assert engine.starts[-1].hostname == "node3"

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ..._base.core.item import STACK_LABEL, Item
 from ..._base.core.table import Document
-from ..._cluster.nodes.model import hostname, name_and_hostname, takes_tasks
+from ..._cluster.nodes.model import hostname, name_and_hostname, ready, takes_tasks
 from ..spec.auto_pin import pin_of
 from ..spec.image_names import image_of
 from ..spec.local_data import (
@@ -317,10 +317,10 @@ def _can_be_of_member(change: Change, data: LocalData) -> bool:
 def _nodes_left(change: Change, before: Document) -> list[Item]:
     """Return the nodes with data on which no task runs afterwards, without those that the user gives up."""
     homes: Sequence[Item] = change.homes
-    if not homes and not change.tasks_before:
-        # Docker deletes the tasks of a service without replicas
-        bound_to = suitable_nodes(before, change.nodes)
-        homes = bound_to if len(bound_to) == 1 else ()
+    bound_to = [] if homes else suitable_nodes(before, change.nodes)
+    # Docker deletes the tasks of a service without replicas, and those of a node that is down for a day
+    if len(bound_to) == 1 and not (change.tasks_before and ready(bound_to[0])):
+        homes = bound_to
     rescheduled = change.replaces_tasks and not is_global(change.after)
     possible = change.destinations if rescheduled else change.suitable
     return [node for node in homes if node not in possible and hostname(node) not in change.abandoned]
