@@ -67,12 +67,10 @@ class DataEngine(SchedulingEngine):
         # the modules compare the names of networks themselves
         return super().get(path, None if path == "/networks" else query)
 
-    def _run_tasks(self, service) -> None:
-        known = len(self.managed().tasks)
-        super()._run_tasks(service)
+    def on_placed(self, task, service, beside) -> None:
+        super().on_placed(task, service, beside)
         if service["Spec"]["Name"] == "db":
-            for task in self.managed().tasks[known:]:
-                self.on_start(task)
+            self.on_start(task)
 
 
 class DataSwarm:

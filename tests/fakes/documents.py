@@ -327,18 +327,12 @@ def _iteration(holder: Mapping[str, Any]) -> int:
     return int((holder.get("JobIteration") or {}).get("Index") or 0)
 
 
-def next_of_job(document: Mapping[str, Any], tasks: Iterable[Mapping[str, Any]]) -> list[tuple[int, str]]:
-    """The slots and nodes of the tasks that a replicated job can start now.
-
-    The slot of a failed task is not used again. A real swarm does that when another task ends.
-    """
-    job = document["Spec"]["Mode"].get("ReplicatedJob")
-    if not job:
-        return []
-    own = [task for task in tasks if task["ServiceID"] == document["ID"] and _iteration(task) == _iteration(document["JobStatus"])]
-    free = job["MaxConcurrent"] - len([task for task in own if task["Status"]["State"] != "complete"])
-    slots = range(len(own), min(len(own) + free, job["TotalCompletions"]))
-    return [(slot, own[0]["NodeID"]) for slot in slots] if own else []
+def tasks_of(document: Mapping[str, Any], tasks: Iterable[Json]) -> list[Json]:
+    """The tasks of a service. Of a job, only the current iteration counts."""
+    own = [task for task in tasks if task["ServiceID"] == document["ID"]]
+    if "JobStatus" in document:
+        return [task for task in own if _iteration(task) == _iteration(document["JobStatus"])]
+    return own
 
 
 def start_task(task: Json, exit_code: int | None) -> None:
@@ -376,19 +370,6 @@ def endpoint(spec: Mapping[str, Any], cursor: Iterator[int], before: Mapping[str
         for port in _ports(spec)
     ]
     return {"Spec": copy.deepcopy(spec.get("EndpointSpec") or {}), "Ports": ports, "VirtualIPs": []}
-
-
-def requested_tasks(document: Mapping[str, Any], nodes: Mapping[str, Json]) -> list[tuple[int, str]]:
-    """The slots and nodes of the tasks that a service must run."""
-    active = [node_id for node_id, each in nodes.items() if each["Spec"]["Availability"] == "active" and each["Status"]["State"] == "ready"]
-    mode = document["Spec"]["Mode"]
-    if "Global" in mode or "GlobalJob" in mode:
-        return [(0, node_id) for node_id in active]
-    if "ReplicatedJob" in mode:
-        slots = range(min(mode["ReplicatedJob"]["MaxConcurrent"], mode["ReplicatedJob"]["TotalCompletions"]))
-    else:
-        slots = range(1, mode["Replicated"]["Replicas"] + 1)
-    return [(slot, active[slot % len(active)] if active else "") for slot in slots]
 
 
 def fits(task: Mapping[str, Any], document: Mapping[str, Any]) -> bool:
@@ -452,11 +433,9 @@ def task(document: Mapping[str, Any], slot: int, node_id: str, networks: Iterabl
     }
 
 
-def with_status(document: Mapping[str, Any], tasks: Iterable[Mapping[str, Any]]) -> Json:
-    """A service with its ServiceStatus, as with ?status=true. Of a job, only the current iteration counts."""
-    own = [task for task in tasks if task["ServiceID"] == document["ID"]]
-    if "JobStatus" in document:
-        own = [task for task in own if _iteration(task) == _iteration(document["JobStatus"])]
+def with_status(document: Mapping[str, Any], tasks: Iterable[Json]) -> Json:
+    """A service with its ServiceStatus, as with ?status=true."""
+    own = tasks_of(document, tasks)
     desired = [task for task in own if task["DesiredState"] in ("running", "complete") and task["Status"]["State"] != "complete"]
     running = [task for task in desired if task["Status"]["State"] == "running"]
     completed = [task for task in own if task["Status"]["State"] == "complete"]

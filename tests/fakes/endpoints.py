@@ -5,9 +5,6 @@
 
 from dataclasses import dataclass, field
 
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.placement import meets
-
 from .engine import FakeEngine, Json
 
 
@@ -19,19 +16,11 @@ class EndpointEngine(FakeEngine):
     modes: dict[str, str] = field(default_factory=dict)
     """The endpoint mode of each task."""
 
-    def _run_tasks(self, service: Json) -> None:
-        swarm = self.managed()
-        spec = service["Spec"]
-        constraints = (spec["TaskTemplate"].get("Placement") or {}).get("Constraints") or ()
-        if not all(meets(text, read_node(self.node)) for text in constraints):
-            service = {**service, "Spec": {**spec, "Mode": {"Replicated": {"Replicas": 0}}}}
-        running = [task for task in swarm.tasks if task["Status"]["State"] == "running"]
-        super()._run_tasks(service)
-        for task in swarm.tasks:
-            if task["ID"] not in self.modes:
-                self.modes[task["ID"]] = spec["EndpointSpec"]["Mode"]
-                for old in running:
-                    self._compare(task, old)
+    def on_placed(self, task: Json, service: Json, beside: int) -> None:
+        self.modes[task["ID"]] = service["Spec"]["EndpointSpec"]["Mode"]
+        for old in self.managed().tasks:
+            if old["Status"]["State"] == "running":
+                self._compare(task, old)
 
     def _compare(self, new: Json, old: Json) -> None:
         if _ports(new, "host") & _ports(old, "ingress"):

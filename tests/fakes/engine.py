@@ -18,7 +18,7 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 
-from . import authority, containers, contents, documents, networks
+from . import authority, containers, contents, documents, networks, scheduler
 from .refusal import NO_LEADER, Refusal
 from .registry import Registry
 
@@ -123,14 +123,15 @@ class Swarm:
     def continue_jobs(self) -> None:
         """Start the next tasks of jobs."""
         for service in self.services.values():
-            for slot, node_id in documents.next_of_job(service, self.tasks):
+            for slot, node_id in scheduler.next_of_job(service, self.tasks):
                 self.begin(service, slot, node_id)
 
-    def begin(self, service: Json, slot: int, node_id: str) -> None:
+    def begin(self, service: Json, slot: int, node_id: str) -> Json:
         """Start a task of a service. It runs after a delay."""
         task = documents.task(service, slot, node_id, self.networks.values())
         self.tasks.append(task)
         self.starting.append((self.now + self.delays.task_start, task))
+        return task
 
     def end_tasks(self) -> None:
         """End the tasks that must stop, after their delay."""
@@ -156,6 +157,9 @@ class FakeEngine:
     """The Engine of one host. Hosts that can join each other share `hosts`, the Engines by address.
 
     `interfere` is called before each call that is not a GET. It can change the swarm, or raise an error.
+
+    `updater` is called after each change of a service. A new task gets the node with the fewest tasks of its service if the Engine
+    `spreads`, and otherwise the same node as the others.
     """
 
     address: str = "10.0.0.11"
@@ -178,6 +182,11 @@ class FakeEngine:
     version: str = "20.10.24+dfsg1"
     data_root: str = "/var/lib/docker"
     distribution: Registry = field(default_factory=Registry)
+    updater: Callable[[FakeEngine, Json], None] = scheduler.update_at_once
+    spreads: bool = True
+    prefers_last_node: bool = True
+    forgets_earlier_jobs: bool = True
+    forgets_stopped_services: bool = False
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
@@ -223,6 +232,9 @@ class FakeEngine:
             if self.interfere is not None:
                 self.interfere(call)
             return _copied(self._answer(lambda: self._change(call, _copied(call.body)), call))
+
+    def on_placed(self, task: Json, service: Json, beside: int) -> None:
+        """For subclasses: a new task has got a node, `beside` so many other tasks of its service."""
 
     def _answer(self, ask: Callable[[], Any], call: Call) -> Any:
         """The answer of the Engine. Errors have the same classes as those of the real client."""
@@ -509,7 +521,7 @@ class FakeEngine:
         service["Endpoint"]["VirtualIPs"] = self._virtual_ips(service, ())
         swarm.bump(service)
         swarm.services[service["ID"]] = service
-        self._run_tasks(service)
+        self.updater(self, service)
         return {"ID": service["ID"]}
 
     def _virtual_ips(self, service: Json, before: Any) -> list[Json]:
@@ -550,7 +562,7 @@ class FakeEngine:
         elif self.delays.update and not call.query.get("rollback"):
             service["UpdateStatus"] = {"State": "updating", "StartedAt": documents.created(), "Message": "update in progress"}
             swarm.updating[identity] = swarm.now + self.delays.update
-        self._run_tasks(service)
+        self.updater(self, service)
         return {"Warnings": None}
 
     def _remove_service(self, identity: str) -> None:
@@ -565,23 +577,6 @@ class FakeEngine:
         # a node that is down cannot report that its tasks have ended
         lost = {node_id for node_id, node in swarm.nodes.items() if node["Status"]["State"] == "down"}
         swarm.tasks = [task for task in swarm.tasks if task["ServiceID"] != identity or task["NodeID"] in lost]
-
-    def _run_tasks(self, service: Json) -> None:
-        """Start the tasks for the current spec. Tasks with the same template stay, others are shut down."""
-        swarm = self.managed()
-        requested = documents.requested_tasks(service, swarm.nodes)
-        if documents.is_job(service["Spec"]):
-            swarm.tasks = [task for task in swarm.tasks if task["ServiceID"] != service["ID"]]
-        current = [task for task in swarm.tasks if task["ServiceID"] == service["ID"] and task["DesiredState"] == "running"]
-        fitting = [task for task in current if documents.fits(task, service)][: len(requested)]
-        for task in current:
-            if task not in fitting:
-                task["DesiredState"] = "shutdown"
-                swarm.stopping.append((swarm.now + self.delays.task_stop, task))
-        if not self.delays.task_stop:
-            swarm.end_tasks()
-        for slot, node_id in requested[len(fitting) :]:
-            swarm.begin(service, slot, node_id)
 
 
 _FIELDS = {"scope": "Scope", "driver": "Driver"}

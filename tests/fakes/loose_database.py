@@ -4,7 +4,6 @@
 
 """A database without a pin on node2. The simulated Engine starts each task without a constraint on node1."""
 
-from .engine import Json
 from .module import Runner
 from .releases import RECORD, UNVERIFIED
 from .scheduling import SchedulingEngine
@@ -27,20 +26,11 @@ def served(image: str, endpoint_mode: str) -> Served:
     return Served(f"{image} {endpoint_mode}", HOME)
 
 
-class _Engine(SchedulingEngine):
-    """Deletes the tasks of a service without replicas, as Docker does."""
-
-    def _run_tasks(self, service: Json) -> None:
-        super()._run_tasks(service)
-        if service["Spec"]["Mode"]["Replicated"].get("Replicas") == 0:
-            swarm = self.managed()
-            swarm.tasks = [task for task in swarm.tasks if task["ServiceID"] != service["ID"]]
-
-
 class LooseDatabase:
     def __init__(self, run_module: Runner) -> None:
         self.run_module = run_module
-        self.engine = _Engine.with_three_nodes()
+        self.engine = SchedulingEngine.with_three_nodes()
+        self.engine.forgets_stopped_services = True
         self.engine.managed().failing[BAD] = 1
         run_module("networks", self.engine, {"networks": [{"name": "back"}]})
         for constraints in ([f"node.hostname == {HOME}"], []):

@@ -58,13 +58,21 @@ class _Engine(SchedulingEngine):
             self.managed().configs[answer["ID"]]["CreatedAt"] = f"{self.now:%FT%TZ}"
         if call.path == "/services/create":
             self.managed().services[answer["ID"]]["CreatedAt"] = f"{self.now:%FT%TZ}"
+        if call.path.startswith("/services/"):
+            for service in self.managed().services.values():
+                if _is_stuck(service):
+                    service["UpdateStatus"] = {"State": "updating"}
         return answer
 
-    def _run_tasks(self, service: Json) -> None:
-        super()._run_tasks(service)
-        if service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"].endswith(":stuck"):
-            self.managed().tasks[-1]["Status"].update(State="pending", Err="no suitable node (insufficient resources on 1 node)")
-            service["UpdateStatus"] = {"State": "updating"}
+    def on_placed(self, task: Json, service: Json, beside: int) -> None:
+        if _is_stuck(service):
+            task["Status"].update(State="pending", Err="no suitable node (insufficient resources on 1 node)")
+        else:
+            super().on_placed(task, service, beside)
+
+
+def _is_stuck(service: Json) -> bool:
+    return service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"].endswith(":stuck")
 
 
 class CheckedStack:

@@ -4,9 +4,8 @@
 
 """Updates that Docker stops because their first new task has failed once."""
 
-from . import documents
+from . import documents, scheduler
 from .engine import FakeEngine, Json
-from .scheduling import has_template
 
 CANCELED = "failed to read config content: rpc error: code = Canceled desc = context canceled"
 EXITED = "task: non-zero exit (1)"
@@ -21,29 +20,24 @@ class StoppedUpdate:
         self._name = name
         self._error = error
         self._skip = skip
-        self._run_tasks = engine._run_tasks
-        engine._run_tasks = self._run
+        self._usual_updater = engine.updater
+        engine.updater = self._update
 
-    def _run(self, service: Json) -> None:
-        old = self._old_tasks(service)
-        if old and service["Spec"]["Name"] == self._name:
+    def _update(self, engine: FakeEngine, service: Json) -> None:
+        current = scheduler.current_tasks(self._swarm, service)
+        old = [task for task in current if not scheduler.has_template(task, service)]
+        if old and service["Spec"]["Name"] == self._name and scheduler.places(self._swarm, service, current):
             self._skip -= 1
             if self._skip == -1:
-                self._stop(service, old)
+                self._stop(engine, service, old)
                 return
-        self._run_tasks(service)
+        self._usual_updater(engine, service)
 
-    def _old_tasks(self, service: Json) -> list[Json]:
-        if not documents.requested_tasks(service, self._swarm.nodes):
-            return []
-        own = [task for task in self._swarm.tasks if task["ServiceID"] == service["ID"] and task["DesiredState"] == "running"]
-        return [task for task in own if not has_template(task, service)]
-
-    def _stop(self, service: Json, old: list[Json]) -> None:
+    def _stop(self, engine: FakeEngine, service: Json, old: list[Json]) -> None:
         self.has_happened = True
         swarm = self._swarm
         if len(old) == 1:
-            self._run_tasks(service)
+            self._usual_updater(engine, service)
         else:
             old[0].update(DesiredState="shutdown", Status={"State": "shutdown"})
             swarm.begin(service, old[0]["Slot"], old[0]["NodeID"])
@@ -56,6 +50,6 @@ class StoppedUpdate:
             documents.update_service(service, service["Spec"], True)
             service["Endpoint"].update(documents.endpoint(service["Spec"], swarm.dynamic, service["Endpoint"]))
             service["UpdateStatus"] = {"State": "rollback_completed"}
-            self._run_tasks(service)
+            self._usual_updater(engine, service)
         else:
             service["UpdateStatus"] = {"State": "paused"}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A fake Engine whose tasks follow their constraints, and have containers and volumes. Its swarm is also in the files of its host."""
+"""A fake Engine whose tasks follow changes of the nodes, and have containers and volumes. Its swarm is also in the files of its host."""
 
 import pickle
 import shutil
@@ -12,12 +12,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.model import read_node
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.placement import meets
-from fakes import containers, documents
+from fakes import containers
 from fakes.engine import FakeEngine, Json
 from fakes.refusal import Refusal
-from fakes.scheduling import has_template
 
 VOLUMES = "/var/lib/docker/volumes"
 RAFT_LOG = "var/lib/docker/swarm/raft/log"
@@ -31,6 +28,7 @@ class WorkloadEngine(FakeEngine):
 
     root: Path = Path()
     task_containers: dict[str, Json] = field(default_factory=dict)
+    forgets_earlier_jobs: bool = False
 
     @property
     def is_manager(self) -> bool:
@@ -135,34 +133,12 @@ class WorkloadEngine(FakeEngine):
             shutil.rmtree(self._on_host(f"{VOLUMES}/{name}"))
         if kind == "nodes":
             for service in self.managed().services.values():
-                self._run_tasks(service)
+                self.updater(self, service)
         return answer
 
-    def _run_tasks(self, service: Json) -> None:
-        """Keep the tasks that still fit, and give each missing one the last suitable node with the fewest tasks of its service."""
-        swarm = self.managed()
-        constraints = (service["Spec"]["TaskTemplate"].get("Placement") or {}).get("Constraints") or ()
-        suitable = {key: node for key, node in swarm.nodes.items() if all(meets(text, read_node(node)) for text in constraints)}
-        states = {key: node["Spec"]["Availability"] for key, node in suitable.items()}
-        missing = {slot or node: slot for slot, node in documents.requested_tasks(service, suitable)}
-        occupied = []
-        for task in swarm.tasks:
-            if task["ServiceID"] != service["ID"] or task["DesiredState"] != "running":
-                continue
-            place = task.get("Slot") or task["NodeID"]
-            if place in missing and states.get(task["NodeID"]) in ("active", "pause") and has_template(task, service):
-                del missing[place]
-                occupied.append(task["NodeID"])
-            else:
-                task["DesiredState"] = "shutdown"
-                swarm.stopping.append((swarm.now, task))
-        swarm.end_tasks()
-        active = [key for key, state in reversed(states.items()) if state == "active"]
-        for place, slot in missing.items():
-            occupied.append(min(active, key=occupied.count, default="") if slot else place)
-            swarm.begin(service, slot, occupied[-1])
-            for attachment in swarm.tasks[-1]["NetworksAttachments"]:
-                attachment["Addresses"] = [f"10.0.0.{100 + next(swarm.addresses)}/24"]
+    def on_placed(self, task: Json, service: Json, beside: int) -> None:
+        for attachment in task["NetworksAttachments"]:
+            attachment["Addresses"] = [f"10.0.0.{100 + next(self.swarm.addresses)}/24"]
 
 
 def _passes(container: Json, filters: Mapping[str, Any]) -> bool:

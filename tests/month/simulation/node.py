@@ -16,7 +16,6 @@ from fakes.refusal import Refusal
 from month.seen import BESIDE, FLAGS, ROWS, SHARE, Process, crashes, lacks_fix
 
 from .clock import CLOCK
-from .orchestrator import Orchestrator
 
 VOLUMES = "/var/lib/docker/volumes"
 INGRESS_ENDPOINT = {"Name": "ingress-endpoint", "MacAddress": "02:42:0a:00:00:02", "IPv4Address": "10.0.0.2/24"}
@@ -64,7 +63,6 @@ class Program:
 class Node(FakeEngine):
     root: Path = Path()
     is_off: bool = False
-    orchestrator: Orchestrator | None = None
     programs: dict[str, Program] = field(default_factory=dict)
     builds: dict[str, str] = field(default_factory=dict)
     """The builds on this node, by the tag or the digest with which it has pulled them."""
@@ -182,9 +180,6 @@ class Node(FakeEngine):
             if not self.runs(container["Id"]):
                 state.update(Status="restarting", Restarting=True, ExitCode=1)
                 container["RestartCount"] = 1
-
-    def _run_tasks(self, service: Json) -> None:
-        self.orchestrator.updated(service)
 
     def _read(self, call: Call) -> Any:
         kind, _slash, name = call.path.strip("/").removesuffix("/json").partition("/")

@@ -1,14 +1,13 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What swarmkit does with the tasks of replicated services as time passes: it places, starts, restarts and replaces them."""
+"""Applies the decisions of the scheduler as time passes: tasks start, fail and restart, and an update replaces them one by one."""
 
-import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from fakes import documents
-from fakes.engine import Json, Swarm
+from fakes import documents, scheduler
+from fakes.engine import FakeEngine, Json, Swarm
 
 from .clock import CLOCK
 
@@ -34,13 +33,6 @@ class Update:
     ends: float = 0.0
 
 
-def meets(node: Json, spec: Json) -> bool:
-    values = {"node.id": node["ID"], "node.hostname": node["Description"]["Hostname"], "node.role": node["Spec"]["Role"]}
-    values |= {f"node.labels.{name}": value for name, value in (node["Spec"].get("Labels") or {}).items()}
-    constraints = [re.split(r"\s*([=!]=)\s*", text) for text in (spec.get("Placement") or {}).get("Constraints") or ()]
-    return all((values.get(name) == value) == (operator == "==") for name, operator, value in constraints)
-
-
 def _set_state(task: Json, state: str, **status: str) -> None:
     task["UpdatedAt"] = CLOCK.stamp()
     task["Status"].pop("Err", None)
@@ -60,7 +52,7 @@ class Orchestrator:
         while CLOCK.now + 0.5 <= until and self.look():
             CLOCK.now += 1
 
-    def updated(self, service: Json) -> None:
+    def begin_update(self, _engine: FakeEngine, service: Json) -> None:
         """Begin the rolling update after a change of a service, and end an earlier one."""
         self._swarm.updating.pop(service["ID"], None)
         service["UpdatedAt"] = CLOCK.stamp()
@@ -84,9 +76,6 @@ class Orchestrator:
             is_busy |= self._scale(service)
         return is_busy or bool(self._updates)
 
-    def _wanted(self, service: Json) -> list[Json]:
-        return [task for task in self._swarm.tasks if task["ServiceID"] == service["ID"] and task["DesiredState"] in WANTED]
-
     def _create(self, service: Json, slot: int, delay: float = 0) -> Json:
         task = documents.task(service, slot, "", self._swarm.networks.values())
         del task["Status"]["ContainerStatus"]
@@ -101,34 +90,25 @@ class Orchestrator:
         return task
 
     def _scale(self, service: Json) -> bool:
-        wanted, replicas = self._wanted(service), service["Spec"]["Mode"]["Replicated"]["Replicas"]
-        slots = sorted({task["Slot"] for task in wanted})
-        # Docker keeps the tasks that run
-        slots.sort(key=lambda slot: not any(task["Slot"] == slot and task["Status"]["State"] == "running" for task in wanted))
+        wanted = scheduler.current_tasks(self._swarm, service)
+        used, slots = {task["Slot"] for task in wanted}, scheduler.slots(service, wanted)
         for task in wanted:
-            if task["Slot"] in slots[replicas:]:
+            if task["Slot"] not in slots:
                 _set_state(task, "shutdown")
                 self._swarm.tasks.remove(task)
-        for slot in [slot for slot in range(1, replicas + 1) if slot not in slots][: max(0, replicas - len(slots))]:
-            self._create(service, slot)
-        return len(slots) != replicas
+        for slot in slots:
+            if slot not in used:
+                self._create(service, slot)
+        return used != set(slots)
 
     def _end_twins(self, service: Json) -> bool:
         """The order start-first can leave two tasks in a slot. The updater keeps one, unless the update is paused."""
-        wanted = self._wanted(service)
+        wanted = scheduler.current_tasks(self._swarm, service)
         kept = {task["Slot"]: task for task in sorted(wanted, key=lambda task: task["Status"]["State"] == "running")}
         twins = [task for task in wanted if task is not kept[task["Slot"]]]
         for task in twins:
             task["DesiredState"] = "shutdown"
         return bool(twins)
-
-    def _is_dirty(self, task: Json, service: Json) -> bool:
-        """A change of the placement alone replaces no task whose node still suits (swarmkit: IsTaskDirty)."""
-        template, spec = service["Spec"]["TaskTemplate"], dict(task["Spec"])
-        if task["NodeID"] and meets(self._swarm.nodes[task["NodeID"]], template):
-            spec.pop("Placement", None)
-            spec |= {"Placement": template["Placement"]} if "Placement" in template else {}
-        return not documents.fits({**task, "Spec": spec}, service)
 
     def _roll(self, service: Json) -> None:
         update = self._updates[service["ID"]]
@@ -136,12 +116,12 @@ class Orchestrator:
             return
         if update.replaced and update.latest["Status"]["State"] == "running":
             update.replaced["DesiredState"] = "shutdown"
-        old = next((task for task in self._wanted(service) if self._is_dirty(task, service)), None)
+        wanted = scheduler.current_tasks(self._swarm, service)
+        old = next((task for task in wanted if scheduler.is_outdated(self._swarm, task, service)), None)
         if old:
             if "UpdateStatus" not in service:
                 self._set_status(service, "updating", "update in progress")
-            config = service["Spec"].get("RollbackConfig" if update.is_rollback else "UpdateConfig") or {}
-            update.replaced = old if config.get("Order") == "start-first" else None
+            update.replaced = old if scheduler.starts_first(service, update.is_rollback) else None
             if not update.replaced:
                 old["DesiredState"] = "shutdown"
             update.latest, update.ends = self._create(service, old["Slot"]), 0.0
@@ -162,7 +142,7 @@ class Orchestrator:
         if not task["NodeID"]:
             return self._place(task, service)
         node, document = self._nodes[task["NodeID"]], self._swarm.nodes[task["NodeID"]]
-        if task["DesiredState"] in WANTED and (node.is_off or document["Spec"]["Availability"] == "drain"):
+        if task["DesiredState"] in WANTED and scheduler.is_evacuated(document):
             self._restart(task, service, 0)
             return True
         if node.is_off:
@@ -171,7 +151,7 @@ class Orchestrator:
         if task["DesiredState"] == "shutdown":
             node.stop(task["ID"])
             _set_state(task, "shutdown")
-        elif not meets(document, task["Spec"]) and not meets(document, service["Spec"]["TaskTemplate"]):
+        elif not scheduler.meets(document, task["Spec"]) and not scheduler.meets(document, service["Spec"]["TaskTemplate"]):
             self._fail(task, service, "rejected", "assigned node no longer meets constraints")
         elif state == "running":
             if node.runs(task["ID"]):
@@ -192,10 +172,8 @@ class Orchestrator:
         if task["DesiredState"] not in WANTED:
             self._swarm.tasks.remove(task)
             return True
-        available = [node for node in self._swarm.nodes.values() if node["Spec"]["Availability"] == "active"]
-        available = [node for node in available if node["Status"]["State"] == "ready"]
-        suitable = [node["ID"] for node in available if meets(node, task["Spec"])]
-        if not suitable:
+        if not scheduler.suitable_nodes(self._swarm, task["Spec"]):
+            available = scheduler.available_nodes(self._swarm)
             reasons = [f"scheduling constraints not satisfied on {len(available)} node{'s' * (len(available) != 1)}"]
             if lacking := len(self._swarm.nodes) - len(available):
                 reasons.append(f"{lacking} node{'s' * (lacking != 1)} not available for new tasks")
@@ -210,8 +188,7 @@ class Orchestrator:
             here = [each["ServiceID"] for each in placed if each["NodeID"] == node]
             return failures.count(node) if failures.count(node) >= FAULTY else 0, here.count(service["ID"]), len(here)
 
-        # Docker takes any of several equal nodes. The last one is no manager, so it is the one that the collection knows least about.
-        task["NodeID"] = min(reversed(suitable), key=load)
+        task["NodeID"] = scheduler.choose_node(self._swarm, task["Spec"], load)
         _set_state(task, "preparing")
         return True
 

@@ -51,8 +51,9 @@ class Simulation:
             if not node.swarm:
                 node.do(Call("POST", "/swarm/join", body=join))
             self._swarm.nodes[node.node_id]["Description"]["Engine"]["EngineVersion"] = node.version
-        self._manager.orchestrator = Orchestrator(self._swarm, {node.node_id: node for node in self._nodes.values()})
-        CLOCK.on_advance = self._manager.orchestrator.advance
+        orchestrator = Orchestrator(self._swarm, {node.node_id: node for node in self._nodes.values()})
+        self._manager.updater = orchestrator.begin_update
+        CLOCK.on_advance = orchestrator.advance
         machines.docker, playbooks.is_off = self, lambda name: self._nodes[name].is_off
 
     def request(self, node: str, method: str, url: str, query: Mapping[str, Any], body: Any) -> tuple[int, str]:

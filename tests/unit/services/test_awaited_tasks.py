@@ -12,13 +12,13 @@ from fakes.data_swarm import DataSwarm
 
 def keep_task_running(swarm):
     (task,) = swarm.engine.managed().tasks
-    run_tasks = swarm.engine._run_tasks
+    update = swarm.engine.updater
 
-    def with_old_task(service):
-        run_tasks(service)
+    def with_old_task(engine, service):
+        update(engine, service)
         task["Status"]["State"] = "running"
 
-    swarm.engine._run_tasks = with_old_task
+    swarm.engine.updater = with_old_task
 
 
 def test_a_move_names_the_task_that_does_not_stop(tmp_path, monkeypatch):

@@ -6,7 +6,7 @@
 
 import pytest
 from fakes import documents
-from fakes.scheduling import has_template
+from fakes.scheduler import has_template
 from fakes.stopped_updates import CANCELED, EXITED, StoppedUpdate
 from fakes.week import run_on_running
 
@@ -77,15 +77,15 @@ def test_the_rollback_of_on_failure_completes(swarm):
 
 def test_a_rollback_by_docker_completes_and_fails_the_run(swarm):
     stop = StoppedUpdate(swarm.engine, "web", CANCELED, skip=1)
-    run_tasks = swarm.engine._run_tasks
+    update = swarm.engine.updater
 
-    def update_and_roll_back(web):
-        run_tasks(web)
+    def update_and_roll_back(engine, web):
+        update(engine, web)
         if not stop.has_happened:
             documents.update_service(web, web["Spec"], True)
-            run_tasks(web)
+            update(engine, web)
 
-    swarm.engine._run_tasks = update_and_roll_back
+    swarm.engine.updater = update_and_roll_back
     outcome = swarm.deploy(WEB | {"image": "web:2"})
     assert outcome.startswith("failed") and "complete the rollback of service web" in outcome, outcome
     assert_all_tasks_run(swarm)

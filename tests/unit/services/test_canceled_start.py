@@ -29,20 +29,20 @@ def app(run_module, tmp_path):
 
 def pause_next_update(app, error):
     """The first new task is rejected and replaced, and the second old one stays."""
-    swarm = app.engine.managed()
+    swarm, usual_updater = app.engine.managed(), app.engine.updater
 
-    def run_tasks(updated):
+    def update(engine, updated):
         old = next(each for each in swarm.tasks if each["ServiceID"] == updated["ID"] and each["DesiredState"] == "running")
         if old["Spec"]["ContainerSpec"]["Image"] == updated["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]:
             return
-        del app.engine._run_tasks
+        engine.updater = usual_updater
         old.update(DesiredState="shutdown", Status={"State": "shutdown"})
         swarm.begin(updated, old["Slot"], old["NodeID"])
         rejected = {"ID": "rejected", "DesiredState": "shutdown", "Status": {"State": "rejected", "Err": error}}
         swarm.tasks.append({**swarm.tasks[-1], **rejected})
         updated["UpdateStatus"] = {"State": "paused"}
 
-    app.engine._run_tasks = run_tasks
+    app.engine.updater = update
 
 
 def running_images(app):
@@ -76,14 +76,14 @@ def test_a_release_that_fails_afterwards_is_rolled_back(app, on_failure):
     app.entry["on_failure"] = on_failure
     before = app.container("worker")
     pause_next_update(app, CANCELED)
-    pause = app.engine._run_tasks
+    pause = app.engine.updater
 
-    def pause_and_break(updated):
-        pause(updated)
+    def pause_and_break(engine, updated):
+        pause(engine, updated)
         if "rejected" in app.tasks("worker"):
             app.engine.managed().failing["app:2"] = 1
 
-    app.engine._run_tasks = pause_and_break
+    app.engine.updater = pause_and_break
     assert app.deploy(APP_IMAGE="app:2")["failed"]
     assert app.container("worker") == before
 

@@ -285,7 +285,7 @@ def test_update_of_an_earlier_run_is_repeated_after_a_rollback_by_docker(
             swarm.delays.update = 0
             documents.update_service(service, service["Spec"], True)
             service["UpdateStatus"] = {"State": "rollback_completed"}
-            fake._run_tasks(service)
+            fake.updater(fake, service)
 
     monkeypatch.setattr(FakeEngine, "_pass_time", rolled_back)
     _lines, result, runs = run(run_module, engine, {"services": [{"name": "web", "image": NEWER}], "wait_timeout": 60})

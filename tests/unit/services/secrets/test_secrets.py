@@ -69,7 +69,7 @@ def test_service_is_updated_again_after_a_rollback(run_module: Runner, engine: F
     rotate(run_module, engine, HIGH)
     service, previous = api(engine), api(engine)["PreviousSpec"]
     service["Spec"] = previous
-    engine._run_tasks(service)
+    engine.updater(engine, service)
     result = rotate(run_module, engine, HIGH)
     assert [step["action"] for step in result["steps"]] == ["update", "wait"]
     assert objects(engine) == ["key", "key-2"]
