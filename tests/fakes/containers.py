@@ -86,9 +86,10 @@ def connect(engine: FakeEngine, name: str, body: Json) -> None:
     if network["Name"] in current:
         raise Refusal(403, f"endpoint with name {container['Name'].lstrip('/')} already exists in network {network['Name']}")
     fixed = (requested.get("IPAMConfig") or {}).get("IPv4Address") or ""
+    short_id = [container["Id"][:12]] if engine.api < (1, 45) else []
     endpoint = {
         "IPAMConfig": requested.get("IPAMConfig"),
-        "Aliases": [*(requested.get("Aliases") or ()), container["Id"][:12]],
+        "Aliases": [*(requested.get("Aliases") or ()), *short_id] or None,
         "NetworkID": network["Id"],
         "IPAddress": "",
         "DriverOpts": requested.get("DriverOpts") or {},

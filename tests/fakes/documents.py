@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The JSON of the fake Engine. It has the form of Engine 20.10.24 in the lab, with only the fields that are used."""
+"""The JSON of the fake Engine. It has the form of the Engines in the lab, with only the fields that are used."""
 
 import copy
 import itertools
@@ -10,7 +10,7 @@ import secrets
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from . import authority, networks
+from . import authority, networks, versions
 from .refusal import NO_LEADER, Refusal
 
 if TYPE_CHECKING:
@@ -94,7 +94,7 @@ def node(engine: FakeEngine, role: str, availability: str, leader: bool) -> Json
         "Description": {
             "Hostname": engine.hostname,
             "Platform": {"Architecture": "x86_64", "OS": "linux"},
-            "Engine": {"EngineVersion": "20.10.24+dfsg1"},
+            "Engine": {"EngineVersion": versions.OF_NODES.get(engine.version, engine.version)},
             "TLSInfo": dict(engine.swarm.cluster["TLSInfo"] if engine.swarm else {}),
         },
         "Status": {"State": "ready", "Addr": engine.address},

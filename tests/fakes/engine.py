@@ -18,7 +18,7 @@ from typing import Any
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 
-from . import authority, containers, contents, documents, networks, scheduler
+from . import authority, containers, contents, documents, networks, scheduler, versions
 from .refusal import NO_LEADER, Refusal
 from .registry import Registry
 
@@ -156,6 +156,8 @@ class Swarm:
 class FakeEngine:
     """The Engine of one host. Hosts that can join each other share `hosts`, the Engines by address.
 
+    It answers as the Engine `version`. `api` is the version that the client uses, by default the one that it would choose.
+
     `interfere` is called before each call that is not a GET. It can change the swarm, or raise an error.
 
     `updater` is called after each change of a service. A new task gets the node with the fewest tasks of its service if the Engine
@@ -171,7 +173,7 @@ class FakeEngine:
     on_this_host: bool = False
     calls: int = 0
     done: list[Call] = field(default_factory=list)
-    api: tuple[int, int] = (1, 41)
+    api: tuple[int, ...] = ()
     interfere: Callable[[Call], None] | None = None
     pending: int = 0
     local: dict[str, Json] = field(default_factory=documents.local_networks)
@@ -179,7 +181,7 @@ class FakeEngine:
     images: dict[str, Json] = field(default_factory=dict)
     volumes: dict[str, Json] = field(default_factory=dict)
     log: list[bytes] = field(default_factory=list)
-    version: str = "20.10.24+dfsg1"
+    version: str = versions.NEWEST
     data_root: str = "/var/lib/docker"
     distribution: Registry = field(default_factory=Registry)
     updater: Callable[[FakeEngine, Json], None] = scheduler.update_at_once
@@ -190,6 +192,7 @@ class FakeEngine:
 
     def __post_init__(self) -> None:
         self.hosts[self.address] = self
+        self.api = self.api or min(self.newest_api, client.TESTED_API)
 
     @property
     def major(self) -> int:
@@ -197,9 +200,14 @@ class FakeEngine:
         return int(self.version.partition(".")[0])
 
     @property
+    def newest_api(self) -> tuple[int, int]:
+        """The ApiVersion of GET /version."""
+        return versions.NEWEST_APIS[self.major]
+
+    @property
     def services_api(self) -> tuple[int, int]:
         """As Engine.services_api."""
-        return self.api
+        return min(self.newest_api, client.SERVICES_API)
 
     def get(self, path: str, query: Mapping[str, Any] | None = None) -> Any:
         """As Engine.get."""
@@ -278,7 +286,7 @@ class FakeEngine:
             )
             if network is None:
                 raise Refusal(404, f"network {identity} not found")
-            return documents.verbose(network, self.swarm)
+            return documents.verbose(networks.listed(network, self.major), self.swarm)
         swarm = self.managed()
         if path == "/swarm":
             return swarm.cluster
@@ -421,7 +429,11 @@ class FakeEngine:
             documents.leave_raft(node, [each for each in members if each is not node])
 
     def _create_network(self, body: Json) -> Json:
+        if self.major >= 29 and body.get("Driver") == "overlay" and not documents.info(self)["Swarm"]["ControlAvailable"]:
+            raise Refusal(403, NO_MANAGER)
         networks.refuse(body, self._networks())
+        if self.major >= 25:
+            networks.refuse_addresses(body)
         if networks.scope_of(body) == "local":
             network = documents.network(body)
             networks.allocate_local(network, self.local.values())

@@ -63,7 +63,7 @@ class LargeSwarm:
         node = {"id": "n1", "hostname": "node1", "role": "manager", "address": "10.0.0.1", "state": "ready", "availability": "active"}
         node.update(labels={}, leader=True, reachability="reachable")
         self._variables.update(ansible_host="10.0.0.1", live_manager_info={**report(1, "manager"), "nodes": [node]})
-        self._engine = _Engine(delays=Delays(allocation=0, task_start=0), api=(1, 52))
+        self._engine = _Engine(delays=Delays(allocation=0, task_start=0))
         self._engine.do(Call("POST", "/swarm/init", {}, {}))
         self._engine.get("/networks")
         (ingress,) = self._engine.managed().networks.values()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Creates, allocates and refuses networks like the Engine. JSON and messages are from Engine 20.10.24 on the lab."""
+"""Creates, allocates and refuses networks like the Engine. A function that names no version has the messages of Engine 20.10."""
 
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -37,6 +37,23 @@ def refuse(body: Mapping[str, Any], existing: Sequence[Mapping[str, Any]]) -> No
         raise Refusal(403, "user specified configurations are not supported if the network depends on a configuration network")
 
 
+def refuse_addresses(body: Mapping[str, Any]) -> None:
+    """Since Engine 25, the addresses of a network of any scope are checked before it is created. Only the first mistake is simulated."""
+    for entry in (body.get("IPAM") or {}).get("Config") or ():
+        subnet = subnet_of(entry["Subnet"])
+        if subnet.version == 6 and not body.get("EnableIPv6"):
+            continue
+        for noun, given in (("subnet", entry["Subnet"]), ("ip-range", entry.get("IPRange"))):
+            if given and ipaddress.ip_interface(given).ip != subnet_of(given).network_address:
+                raise _invalid(f"{noun} {given}: it should be {subnet_of(given)}")
+        if outside(entry.get("Gateway"), entry["Subnet"]):
+            raise _invalid(f"gateway {entry['Gateway']}: parent subnet {subnet} doesn't contain this address")
+
+
+def _invalid(mistake: str) -> Refusal:
+    return Refusal(400, f"invalid network config:\ninvalid {mistake}")
+
+
 def new_network(body: Mapping[str, Any], identity: str, created: str) -> Json:
     """An entry of GET /networks before the allocation."""
     ipam = body.get("IPAM") or {}
@@ -46,6 +63,7 @@ def new_network(body: Mapping[str, Any], identity: str, created: str) -> Json:
         "Created": created,
         "Scope": scope_of(body),
         "Driver": "null" if body.get("ConfigOnly") else body.get("Driver") or "bridge",
+        "EnableIPv4": body.get("EnableIPv4") is not False,
         "EnableIPv6": bool(body.get("EnableIPv6")),
         "IPAM": {
             "Driver": ipam.get("Driver") or "default",
@@ -64,7 +82,9 @@ def new_network(body: Mapping[str, Any], identity: str, created: str) -> Json:
 
 
 def listed(network: Json, major: int) -> Json:
-    """A network as the API shows it. Engine 29 leaves out the subnets of a config-only network."""
+    """A network as the API shows it. EnableIPv4 is new in Engine 28, and 29 leaves out the subnets of a config-only network."""
+    if major < 28:
+        return {key: value for key, value in network.items() if key != "EnableIPv4"}
     if major >= 29 and network["ConfigOnly"]:
         return {**network, "IPAM": {**network["IPAM"], "Config": None}}
     return network
@@ -87,10 +107,10 @@ def allocate_local(network: Json, existing: Iterable[Mapping[str, Any]]) -> None
         source = next((each for each in others if each["Name"] == name and each["ConfigOnly"]), None)
         if source is None:
             raise Refusal(404, f'configuration network "{name}" does not exist')
-        network.update({key: source[key] for key in ("IPAM", "Options", "Labels", "EnableIPv6")})
+        network.update({key: source[key] for key in ("IPAM", "Options", "Labels", "EnableIPv4", "EnableIPv6")})
     configs = network["IPAM"]["Config"]
     held = [subnet_of(entry["Subnet"]) for other in others if not other["ConfigOnly"] for entry in other["IPAM"]["Config"] or ()]
-    if not any(subnet_of(entry["Subnet"]).version == 4 for entry in configs):
+    if network["EnableIPv4"] and not any(subnet_of(entry["Subnet"]).version == 4 for entry in configs):
         pool = ipaddress.ip_network("172.16.0.0/12")
         free = next(each for each in pool.subnets(new_prefix=16) if not any(each.overlaps(one) for one in held))
         configs.insert(0, {"Subnet": str(free), "Gateway": str(free[1])})

@@ -30,7 +30,7 @@ class SchedulingEngine(FakeEngine):
 
     @classmethod
     def with_three_nodes(cls) -> SchedulingEngine:
-        engine = cls(api=(1, 52))
+        engine = cls()
         engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
         join = {"RemoteAddrs": [engine.address], "JoinToken": engine.managed().cluster["JoinTokens"]["Worker"]}
         for number in (2, 3):

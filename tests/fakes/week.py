@@ -37,7 +37,7 @@ class App:
 
     def __init__(self, run_module: Runner, folder: Path) -> None:
         self.run_module = run_module
-        self.engine = SchedulingEngine(api=(1, 52))
+        self.engine = SchedulingEngine()
         self._file = folder / "compose.yml"
         self.services: Json = {
             "db": {"image": "postgres:17", "volumes": ["db:/var/lib/postgresql/data"], "secrets": ["password"]},

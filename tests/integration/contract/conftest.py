@@ -10,16 +10,27 @@ remove it from its swarm.
 from collections.abc import Iterator
 
 import pytest
+from fakes import versions
 from fakes.module import Runner
 from stories.machines import Machines
 
 from .subjects import Fake, Real, Subject
 
+FAKES = {"fake": versions.NEWEST, "fake-20.10": versions.OLDEST}
+ALSO_ON_20_10 = ("test_attachments", "test_network_options", "test_network_versions", "test_networks", "test_outside")
+"""The files in which the answers of the fake depend on its version."""
 
-@pytest.fixture(scope="module", params=["fake", pytest.param("real", marks=pytest.mark.lab)])
+
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    if "subject" in metafunc.fixturenames:
+        fakes = list(FAKES) if metafunc.definition.path.stem in ALSO_ON_20_10 else ["fake"]
+        metafunc.parametrize("subject", [*fakes, pytest.param("real", marks=pytest.mark.lab)], indirect=True, scope="module")
+
+
+@pytest.fixture(scope="module")
 def subject(request: pytest.FixtureRequest) -> Iterator[Subject]:
     """An Engine that is not in a swarm, for all tests of a file."""
-    chosen: Subject = Fake() if request.param == "fake" else request.getfixturevalue("real")
+    chosen: Subject = Fake(FAKES[request.param]) if request.param in FAKES else request.getfixturevalue("real")
     chosen.reset()
     yield chosen
     chosen.reset()

@@ -18,6 +18,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import Engine
 from ansible_collections.meshwork.swarm.tests.lab.meshlab import access, addresses, state
+from fakes import versions
 from fakes.engine import FakeEngine
 
 LAB = Path(__file__).resolve().parents[2] / "lab" / "lab"
@@ -123,11 +124,12 @@ class Fake(Subject):
 
     address = "10.0.0.11"
 
-    def __init__(self) -> None:
-        self.engine = FakeEngine(self.address)
+    def __init__(self, version: str = versions.NEWEST) -> None:
+        self._version = version
+        self.reset()
 
     def reset(self) -> None:
-        self.engine = FakeEngine(self.address)
+        self.engine = FakeEngine(self.address, version=self._version)
 
 
 class Real(Subject):

@@ -102,6 +102,12 @@ def test_a_manager_lists_attachments_only_with_a_filter(swarm: Subject, network:
 
 
 @pytest.mark.usefixtures("connected")
+def test_the_short_id_is_an_alias_before_api_1_45(swarm: Subject, network: str) -> None:
+    _address, aliases = attachment(swarm, network)
+    assert (identity(swarm, NAME)[:12] in aliases) == (swarm.engine.api < (1, 45))
+
+
+@pytest.mark.usefixtures("connected")
 def test_an_address_in_use_is_refused(swarm: Subject, network: str, run_module: Runner) -> None:
     entry = {"container": OTHER, "network": network, "ipv4_address": "10.71.0.78"}
     result = run_module("attachments", swarm.engine, {"attachments": [entry]})

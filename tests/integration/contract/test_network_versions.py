@@ -1,19 +1,9 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where the networks of Engine 29 differ from those of older ones. Here, the simulated Engine has the version 29."""
-
-import pytest
-
-from .subjects import Fake
+"""Where the networks of Engine 29 differ from those of older ones."""
 
 DUAL = {"name": "contract-dual", "enable_ipv6": True, "subnets": [{"subnet": "10.21.0.0/24"}, {"subnet": "fd00:21::/64"}]}
-
-
-@pytest.fixture(autouse=True)
-def engine_29(swarm):
-    if isinstance(swarm, Fake):
-        swarm.engine.version = "29.10.2"
 
 
 def test_an_ipv6_subnet_is_never_allocated_since_engine_27(swarm, run_module):

@@ -13,12 +13,12 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitio
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.read import read_ingress
 from fakes.module import Runner
 
-from .subjects import IMAGE, Real, Subject
+from .subjects import IMAGE, Subject
 
 
 def is_new(swarm: Subject) -> bool:
-    """Whether the Engine has other errors than Engine 20.10, which the fake one simulates."""
-    return isinstance(swarm, Real) and bool(swarm.engine.api >= (1, 44))
+    """Whether the Engine has other errors than Engine 20.10."""
+    return bool(swarm.engine.api >= (1, 44))
 
 
 FULL: dict[str, Any] = {

@@ -10,11 +10,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
+from fakes import versions
 from fakes.module import Runner
 from fakes.written import nested
 
 from .service_values import BEFORE, FULL, JOB, OPTION_NAMES, OTHER, equip, flat, newest, values_of
-from .subjects import IMAGE, Real, Subject
+from .subjects import IMAGE, Fake, Real, Subject
 
 Result = Mapping[str, Any]
 NAME = "contract-options"
@@ -112,21 +113,30 @@ def steps(result: Result) -> dict[str, str]:
 @pytest.fixture(scope="module")
 def runs(equipped: Subject) -> Iterator[OptionRuns]:
     with pytest.MonkeyPatch.context() as monkeypatch:
-        if not isinstance(equipped, Real):
-            monkeypatch.setattr(equipped.engine, "api", max(SINCE.values()))
         found = OptionRuns(equipped, Runner(monkeypatch, real_time=isinstance(equipped, Real)))
     yield found
     for each in equipped.get("/services") or ():
         equipped.delete(f"/services/{each['ID']}")
 
 
+def assert_too_new(option: str, subject: Subject, run_module: Runner) -> None:
+    entry = nested({"name": "contract-newer", "image": IMAGE, **NEEDS.get(option, {}), option: VALUES[option][0]})
+    refused = run_module("services", subject.engine, {"services": [entry]})
+    assert refused["failed"] and "this option needs API" in refused["msg"], refused
+
+
+@pytest.mark.parametrize("option", sorted(option for option in VALUES if SINCE[option] > versions.NEWEST_APIS[20]))
+def test_engine_20_10_gets_no_newer_option(option: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    swarm = Fake(versions.OLDEST)
+    swarm.init()
+    assert_too_new(option, swarm, Runner(monkeypatch))
+
+
 @pytest.mark.parametrize("option", sorted(VALUES))
 def test_each_option_of_a_service(option: str, runs: OptionRuns, run_module: Runner) -> None:
     name, engine = service_of(option), runs.subject.engine
     if SINCE[option] > engine.services_api:
-        entry = nested({"name": "contract-newer", "image": IMAGE, **NEEDS.get(option, {}), option: VALUES[option][0]})
-        refused = run_module("services", engine, {"services": [entry]})
-        assert refused["failed"] and "this option needs API" in refused["msg"], refused
+        assert_too_new(option, runs.subject, run_module)
     if option not in runs.options:
         return
     for each in runs.rounds:

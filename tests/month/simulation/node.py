@@ -192,7 +192,7 @@ class Node(FakeEngine):
         if kind == "services" and not name and call.query.get("status") == "true":
             return [_with_status(service, self.swarm.tasks) for service in super()._read(call)]
         if kind == "version":
-            return {"ApiVersion": "{}.{}".format(*self.api), "Version": self.version}
+            return {"ApiVersion": "{}.{}".format(*self.newest_api), "Version": self.version}
         if kind == "containers" and not name:
             listed = [
                 {**containers._listed(each), "Image": each["Config"]["Image"], "ImageID": each["Image"]} for each in of_tasks.values()

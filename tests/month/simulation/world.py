@@ -41,8 +41,8 @@ class Simulation:
         self._nodes: dict[str, Node] = {}
         hosts: dict[str, Any] = {}
         for name, address in NODES.items():
-            engine = {"version": "29.10.2", "api": (1, 52), "distribution": self._registry}
-            self._nodes[name] = Node(address, name, Delays(0, 0, 0, 0, 0, 0, 0), hosts, root=machines.folder / name, **engine)
+            at_once = Delays(0, 0, 0, 0, 0, 0, 0)
+            self._nodes[name] = Node(address, name, at_once, hosts, root=machines.folder / name, distribution=self._registry)
         self._manager = self._nodes[MANAGER]
         self._manager.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
         self._swarm = self._manager.swarm
@@ -50,7 +50,6 @@ class Simulation:
         for node in self._nodes.values():
             if not node.swarm:
                 node.do(Call("POST", "/swarm/join", body=join))
-            self._swarm.nodes[node.node_id]["Description"]["Engine"]["EngineVersion"] = node.version
         orchestrator = Orchestrator(self._swarm, {node.node_id: node for node in self._nodes.values()})
         self._manager.updater = orchestrator.begin_update
         CLOCK.on_advance = orchestrator.advance

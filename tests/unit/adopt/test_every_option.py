@@ -69,7 +69,6 @@ def in_stack(options: Options) -> Options:
 def adopted(entry: Options, run_module: Runner) -> Options:
     """Create the service, and return the options that `adopt` reads from the Engine."""
     engine = FakeEngine()
-    engine.api = max(row.since for row in SERVICE)
     for module, options in (
         ("cluster", {}),
         ("networks", {"networks": [{"name": network["name"]} for network in FULL["networks"]]}),

@@ -41,7 +41,7 @@ def test_only_traefik_is_open_to_any_client(example: dict[str, Any]) -> None:
 
 
 def test_a_second_run_changes_nothing(example: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
-    engine, run = FakeEngine(api=(1, 45)), Runner(monkeypatch)
+    engine, run = FakeEngine(), Runner(monkeypatch)
     tasks = [("cluster", {"advertise_addr": "10.0.0.11", **example["settings"]}), ("ingress_network", example["ingress"])]
     tasks += [(name, {name: example[name]}) for name in ("networks", "secrets", "configs", "services")]
     for changed in (True, False):

@@ -41,7 +41,7 @@ ENTRIES = {
 
 @pytest.fixture
 def engine(run_module):
-    found = FakeEngine(api=(1, 44))
+    found = FakeEngine()
     run_module("cluster", found, {})
     return found
 

@@ -16,7 +16,7 @@ STORED = {"PreferredPool": "10.50.0.0/24", "SubPool": "10.50.0.64/27", "Gateway"
 
 
 def with_config_only_network(tmp_path):
-    engine = FakeEngine("10.0.0.11", version="29.7.2", data_root=str(tmp_path), on_this_host=True)
+    engine = FakeEngine("10.0.0.11", data_root=str(tmp_path), on_this_host=True)
     identity = engine.do(Call("POST", "/networks/create", body={"Name": "lan-config", "ConfigOnly": True}))["Id"]
     key = f"docker/network/v1.0/network/{identity}/".encode()
     record = json.dumps({"id": identity, "ipamV4Config": json.dumps([STORED])}).encode()
@@ -43,7 +43,7 @@ def test_a_changed_subnet_of_a_config_only_network_is_noticed(run_module, tmp_pa
 
 
 def test_a_network_that_is_not_allocated_has_the_reason_of_the_journal(run_module, monkeypatch):
-    engine = FakeEngine("10.0.0.11", version="29.7.2", on_this_host=True)
+    engine = FakeEngine("10.0.0.11", on_this_host=True)
     engine.do(Call("POST", "/swarm/init", body={"AdvertiseAddr": "10.0.0.11", "ListenAddr": "0.0.0.0:2377", "SubnetSize": 24}))
     body = {"Name": "dual", "Driver": "overlay", "IPAM": {"Config": [{"Subnet": "fd00:21::/64"}]}}
     identity = engine.do(Call("POST", "/networks/create", body=body))["Id"]

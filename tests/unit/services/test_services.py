@@ -12,7 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.rollout import work as rollout
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
-from fakes import documents
+from fakes import documents, versions
 from fakes.engine import Delays, FakeEngine
 from fakes.module import Runner
 from fakes.refusal import NO_LEADER
@@ -462,6 +462,7 @@ def test_tmpfs_option_with_which_no_task_starts_is_refused(run_module: Runner, w
 
 def test_noexec_is_the_default_of_every_engine(run_module: Runner) -> None:
     engine = running(run_module, *tmpfs()["services"])
+    engine.version = versions.OLDEST
     result = run_module("services", engine, tmpfs(options=["noexec"]))
     assert (result["failed"], result["changed"]) == (False, False)
     assert "needs API 1.46" in run_module("services", engine, tmpfs(options=["exec"]))["msg"]
@@ -478,10 +479,11 @@ def test_mode_without_its_leading_zero_is_refused(run_module: Runner, number: in
 
 def test_swap_needs_engine_29_and_a_memory_limit(run_module: Runner) -> None:
     engine = new_swarm()
+    engine.version = versions.OLDEST
     limits = {"memory": "64M", "swap": "0", "memory_swappiness": 0}
     options = {"services": [{**WEB, "limits": limits}]}
     assert "limits.swap: this option needs API 1.52 (Docker 29.0)" in run_module("services", engine, options)["msg"]
-    engine.api = (1, 52)
+    engine.version = versions.NEWEST
     assert "only together with limits.memory" in run_module("services", engine, {"services": [{**WEB, "limits": {"swap": "1G"}}]})["msg"]
     assert run_module("services", engine, options)["changed"]
     assert engine.done[-1].body["TaskTemplate"]["Resources"] == {"Limits": {"MemoryBytes": 64 << 20}, "SwapBytes": 0, "MemorySwappiness": 0}

@@ -69,7 +69,7 @@ def stacks(tmp_path):
 
 
 def test_the_route_leads_only_to_the_first_application(stacks, run_module):
-    engine = FakeEngine(api=(1, 45))
+    engine = FakeEngine()
     run_module("cluster", engine, {"advertise_addr": "10.0.0.11"})
     app, blog = stacks
     for module in ("networks", "secrets", "configs", "services"):
