@@ -104,10 +104,10 @@ def has_template(task: Json, service: Json) -> bool:
 
 def is_outdated(swarm: Swarm, task: Json, service: Json) -> bool:
     """Whether an update replaces a task. A change of the placement alone spares it if its node still suits (swarmkit: IsTaskDirty)."""
+    if documents.fits(task, service):
+        return False
     node = swarm.nodes.get(task["NodeID"])
-    if node and meets(node, service["Spec"]["TaskTemplate"]):
-        return not has_template(task, service)
-    return not documents.fits(task, service)
+    return not (node and meets(node, service["Spec"]["TaskTemplate"]) and has_template(task, service))
 
 
 def is_evacuated(node: Json) -> bool:
