@@ -269,6 +269,11 @@ class FakeEngine:
             raise Refusal(500, NO_LEADER)
         return self.swarm
 
+    def add_worker(self, address: str, hostname: str) -> None:
+        """Let another host with the same version join the swarm."""
+        join = {"RemoteAddrs": [self.address], "JoinToken": self.managed().cluster["JoinTokens"]["Worker"]}
+        FakeEngine(address, hostname, hosts=self.hosts, version=self.version).do(Call("POST", "/swarm/join", body=join))
+
     def _read(self, call: Call) -> Any:
         path, filters = call.path, call.query.get("filters") or {}
         if path == "/info":

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 
+from . import versions
 from .engine import FakeEngine, Json
 
 
@@ -29,12 +30,11 @@ class SchedulingEngine(FakeEngine):
     forgets_earlier_jobs: bool = False
 
     @classmethod
-    def with_three_nodes(cls) -> SchedulingEngine:
-        engine = cls()
+    def with_three_nodes(cls, version: str = versions.NEWEST) -> SchedulingEngine:
+        engine = cls(version=version)
         engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
-        join = {"RemoteAddrs": [engine.address], "JoinToken": engine.managed().cluster["JoinTokens"]["Worker"]}
         for number in (2, 3):
-            FakeEngine(f"10.0.0.1{number}", f"node{number}", hosts=engine.hosts).do(Call("POST", "/swarm/join", body=join))
+            engine.add_worker(f"10.0.0.1{number}", f"node{number}")
         return engine
 
     def on_placed(self, task: Json, service: Json, beside: int) -> None:

@@ -34,6 +34,8 @@ def test_a_second_run_of_an_example_changes_nothing(file: Path, monkeypatch: pyt
             result = run(name, engine, options)
             assert not result["failed"], result["msg"]
             assert result["changed"] is changed, name
+            if changed and name == "cluster":
+                engine.add_worker("10.0.0.12", "node2")
     info = run("cluster_info", engine, {"gather": ["nodes", "services", "tasks"]})
     routes = plan_edge(info["nodes"], info["services"], info["tasks"], {}, {})
     assert routes["problems"] == []

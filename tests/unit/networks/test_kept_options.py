@@ -4,6 +4,7 @@
 """Values that Docker would lose: those of a recreated network, and a subnet size without a pool."""
 
 import pytest
+from fakes import versions
 from fakes.engine import FakeEngine
 
 ONE, TWO = {"subnet": "10.23.0.0/24"}, {"subnet": "10.24.0.0/24"}
@@ -51,7 +52,8 @@ def test_a_local_network_is_recreated_with_its_other_options(run_module):
 
 
 def test_a_config_only_network_in_use_is_not_recreated(run_module):
-    engine = FakeEngine()
+    # the API of Engine 29 does not show its subnets
+    engine = FakeEngine(version=versions.OLDEST)
     run_module("networks", engine, local(config_only=True, subnets=[ONE]))
     assert run_module("networks", engine, local(subnets=[TWO], replace="unused"))["changed"]
     run_module("networks", engine, local(name="user", config_from="side"))

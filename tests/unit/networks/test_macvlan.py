@@ -16,6 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import p
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.on_each_host import requested_plans
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import PHASES
+from fakes import versions
 from fakes.engine import FakeEngine, Json
 from fakes.module import INTERFACES, Runner, simulate_host
 from fakes.scheduling import SchedulingEngine
@@ -82,7 +83,8 @@ class Manager:
 
 @pytest.fixture
 def empty(run_module: Runner, monkeypatch: pytest.MonkeyPatch) -> Manager:
-    engine = SchedulingEngine()
+    # the API of Engine 29 does not show the gateway of a config-only network
+    engine = SchedulingEngine(version=versions.OLDEST)
     assert run_module("cluster", engine, {})["changed"]
     simulate_host(monkeypatch, importlib.import_module(APPLY), INTERFACES)
     return Manager(engine, run_module, monkeypatch)
@@ -113,7 +115,7 @@ def test_a_network_waits_for_the_stack_that_the_run_removes(empty: Manager) -> N
 
 
 def test_no_service_stops_for_subnets_that_the_engine_hides(manager: Manager) -> None:
-    manager.engine.version = "29.7.2"
+    manager.engine.version = versions.NEWEST
     assert manager.site(swarm_local_networks=[{**CONFIG, "replace": "rolling"}], swarm_networks=[NETWORK]) == []
 
 

@@ -14,8 +14,9 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.endpoints.stopped import is_stopped
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_listeners import with_containers
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting import apply_ports
+from fakes import versions
 from fakes.endpoints import EndpointEngine
-from fakes.engine import Delays, FakeEngine
+from fakes.engine import Delays
 from fakes.published import Killed
 
 MESH = {"publish": [{"target_port": 80, "published_port": 8080}]}
@@ -40,8 +41,7 @@ class Swarm:
         self.engine = EndpointEngine(delays=Delays(task_stop=12, allocation=0))
         self.engine.do(Call("POST", "/swarm/init", body={"Spec": {"Name": "default"}, "SubnetSize": 24}))
         self.state = self.engine.managed()
-        join = {"RemoteAddrs": [self.engine.address], "JoinToken": self.state.cluster["JoinTokens"]["Worker"]}
-        FakeEngine("10.0.0.12", "node2", hosts=self.engine.hosts).do(Call("POST", "/swarm/join", body=join))
+        self.engine.add_worker("10.0.0.12", "node2")
         self.engine.do(Call("POST", "/networks/create", body={"Name": "front", "Driver": "overlay"}))
         self.state.failing["web:bad"] = 1
 
@@ -92,6 +92,9 @@ def impacts(result):
 @each_change
 @each_shape
 def test_one_run_changes_the_mode_with_consent(swarm, old, new, shape):
+    if new is ALIAS:
+        # Engine 29.5 rolls out an alias
+        swarm.with_engines(versions.OLDEST, versions.OLDEST)
     swarm.deploy(old | shape)
     assert "swarm_allow_interruption=true" in swarm.deploy(new | shape, allowed=False)["msg"]
     assert swarm.engine.done == []
@@ -143,6 +146,7 @@ def test_a_new_target_port_needs_no_consent_from_engine_29_8_on(swarm, version):
 
 
 def test_a_removed_alias_needs_consent_only_if_another_service_has_it(swarm, run_module):
+    swarm.with_engines(versions.OLDEST, versions.OLDEST)
     swarm.deploy(ALIAS | TWO)
     assert swarm.deploy(VIP, {"name": "next", **ALIAS}, allowed=False)["failed"]
     (impact,) = impacts(swarm.deploy(VIP, allowed=False, check=True))

@@ -7,13 +7,14 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.plan import LAST_MANAGER
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
+from fakes import versions
 from fakes.module import Runner
 from fakes.scheduling import SchedulingEngine
 from fakes.site import report, run_of
 
 
 def test_the_manager_that_is_demoted_last_does_not_count(run_module: Runner) -> None:
-    engine = SchedulingEngine.with_three_nodes()
+    engine = SchedulingEngine.with_three_nodes(versions.OLDEST)
     ids = {node["ID"]: node["Spec"]["Role"] for node in engine.get("/nodes")}
     old = next(node for node, role in ids.items() if role == "manager")
     new = next(node for node, role in ids.items() if role == "worker")

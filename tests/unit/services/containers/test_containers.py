@@ -304,6 +304,8 @@ def replace_network(host: Host, subnet: str) -> list[str]:
 
 @pytest.mark.parametrize(("subnet", "address"), [("10.71.0.0/24", "10.71.0.9"), ("10.72.0.0/24", "10.72.0.2")])
 def test_a_container_moves_with_its_aliases_and_its_address_if_that_fits(subnet: str, address: str, host: Host) -> None:
+    # Engine 20.10 adds the short ID, which must not be there twice
+    host.engine.api = (1, 41)
     host.apply({**WEB, "networks": OPTIONS["networks"][:1]})
     assert replace_network(host, subnet) == ["create", "connect", "disconnect", "remove", "create", "connect", "disconnect", "remove"]
     ((name, endpoint),) = host["web"]["NetworkSettings"]["Networks"].items()
