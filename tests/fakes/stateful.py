@@ -144,7 +144,7 @@ def broken_promises(outcome: Outcome, after_success: Collection[Served], after_f
 
 
 def explore(machine: Callable[[], SwarmMachine], sequences: int, steps: int) -> None:
-    """Run sequences of rules. They are always the same ones, except in `make properties`."""
+    """Run sequences of rules. They are always the same ones, except in the part properties of `make check`."""
     # the phase `explain` would trace each line of many further runs
     phases = (Phase.generate, Phase.shrink)
     limits = settings(max_examples=sequences, stateful_step_count=steps, phases=phases, suppress_health_check=list(HealthCheck))
