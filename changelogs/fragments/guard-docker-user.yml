@@ -12,5 +12,6 @@ bugfixes:
   - >-
     firewall - an empty ``input`` chain, as after ``systemctl restart nftables`` on Debian, does not move a host to the backend nftables. If the
     backend must change, the plan says why.
+  - firewall - with the backend iptables, a rule of ``nft`` in ``DOCKER-USER`` that iptables cannot list no longer makes the run time out.
 minor_changes:
   - firewall - the guard ignores the signal HUP. To open its closed ports, load your rules into ``DOCKER-USER``.

@@ -635,7 +635,7 @@ def test_the_ports_stay_closed_while_docker_user_cannot_be_loaded(machines: Mach
 
 
 @pytest.mark.parametrize("rule", NOT_PRINTED.values(), ids=list(NOT_PRINTED))
-def test_the_guard_loads_no_chain_that_iptables_cannot_print(machines: Machines, rule: str) -> None:
+def test_the_guard_loads_no_chain_that_iptables_cannot_print(machines: Machines, ansible: Ansible, rule: str) -> None:
     node, url = machines.manager, f"--connect-timeout 2 http://{machines.addresses[machines.manager]}:{OF_CONTAINER}"
     load = f"""nft 'add set ip filter admins {{ type ipv4_addr; elements = {{ {OUTSIDE} }}; }}; insert rule ip filter DOCKER-USER {rule}'
         iptables -w -A DOCKER-USER -s {STRANGER} -j DROP"""
@@ -647,6 +647,7 @@ def test_the_guard_loads_no_chain_that_iptables_cannot_print(machines: Machines,
         with stranger(machines):
             since = machines.shell(node, f"date +%s; {load}; sleep {WINDOW}").strip()
             assert answers() == [True, False]
+            ansible.playbook("site.yml", *EXTRA, "--tags", "firewall").succeeded()
             machines.shell(node, "nft flush ruleset")
             await_journal(machines, node, "has no copy of chain DOCKER-USER", since)
             await_journal(machines, node, "restored the rules of Docker", since)

@@ -56,6 +56,18 @@ def read_rules(host: Host, family: int, table: str = "") -> str:
     return host.output(Command((f"{apply_iptables_boot.PROGRAM[family]}-save", *selection)))
 
 
+def _read_unlisted(host: Host, family: int, saved: str) -> str:
+    """Return our chains and their hooks from each table that iptables-save omits, because of a rule of nft in any of its chains."""
+    lines = []
+    for chain in PARTS:
+        if f"# Table `{chain.table}' is incompatible" in saved:
+            for name in (chain.hook, chain.name):
+                listed = host.run(Command((apply_iptables_boot.PROGRAM[family], "--wait", "-t", chain.table, "-S", name))).output
+                lines.append(f"*{chain.table}\n{listed}COMMIT\n")
+    # two of our chains have the same hook
+    return "".join(dict.fromkeys(lines))
+
+
 def read_peers(host: Host, family: int) -> tuple[tuple[str, ...] | None, bool]:
     """Return the members of the set (None if it does not exist), and whether it has the right type. Raises CommandFailed."""
     command = Command(("ipset", "save", iptables_chain.SETS[family]))
@@ -87,7 +99,8 @@ class Iptables:
             peers, valid = (None, True) if "ipset" in missing else read_peers(self._host, family)
             if not valid:
                 problems.append(_foreign_set(family))
-            saved[family] = {chain: iptables_chain.read_saved(text, chain) for chain in PARTS}
+            complete = text + _read_unlisted(self._host, family, text)
+            saved[family] = {chain: iptables_chain.read_saved(complete, chain) for chain in PARTS}
             runtime[family] = _layer(peers, saved[family])
         systemd = self._host.exists("/run/systemd/system")
         reading = Reading(saved, files, systemd, apply_iptables_boot.read_saved_files(self._host))

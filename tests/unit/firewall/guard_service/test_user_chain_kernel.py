@@ -12,6 +12,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.commands
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.docker_names import PID_FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.netfilter import RulesWatch
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall import apply_guard
+from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.backends.apply_iptables import Iptables
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.docker_copy.read_copy import read_closed
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.rules import guard
 
@@ -252,6 +253,14 @@ def test_other_rules_of_nft_leave_the_copy_valid(guarded: Guarded, chain: str, r
     shell("iptables -A INPUT -p tcp --dport 81 -j DROP")
     assert flush_with_nft(guarded, chain, rule)[0].startswith("restored chain DOCKER-USER with f2b-web")
     assert guarded.blocks(IN_HOST_MODE) and guarded.reaches(ALLOWED)
+
+
+def test_a_run_finds_its_own_rules_beside_an_incompatible_one(guarded: Guarded) -> None:
+    shell("iptables -N MESHWORK-SWARM || true; iptables -A MESHWORK-SWARM -p tcp --dport 2377 -j DROP")
+    shell("iptables -A INPUT -j MESHWORK-SWARM")
+    before = Iptables(guarded).read()
+    shell(f"nft 'insert rule ip filter DOCKER-USER {NOT_PRINTED['an incompatible rule']}'")
+    assert Iptables(guarded).read().reading.saved == before.reading.saved
 
 
 def test_the_tool_can_load_the_chain_that_has_no_copy(guarded: Guarded) -> None:
