@@ -68,7 +68,7 @@ def configure_engine(run: Run) -> Json:
     if listed is not None:
         role["_listed"] = record_of(listed)
     # `run.check_mode` is also true for the plan of a real run
-    if run.own.raw.get("ansible_check_mode") and run.own.engine_users and run.has_own_plays():
+    if run.own.raw.get("ansible_check_mode") and run.own.value("engine_users") and run.has_own_plays():
         role["_users_can_follow"] = True
     if run.with_plan and run.selects("host"):
         # each host that `site` has configured has this file
