@@ -80,7 +80,9 @@ def test_the_role_nodes_begins_the_repair_of_a_demoted_host_before_it_fails_for_
 
 @pytest.mark.parametrize("role", REPORTING_ROLES)
 def test_each_role_that_defers_faults_reports_them(role):
-    assert "faults: true" in (CHECKOUT / "roles" / role / "tasks" / "main.yml").read_text().rpartition("- name:")[2]
+    last_task = (CHECKOUT / "roles" / role / "tasks" / "main.yml").read_text().rpartition("- name:")[2]
+    # the role firewall also prints its notes with this task
+    assert "faults: true" in last_task or 'faults: "{{ __has_faults is defined }}"' in last_task
 
 
 @pytest.mark.parametrize("name", [name for name, each in PLAYBOOKS.items() if each.changes and name != "exec"])
