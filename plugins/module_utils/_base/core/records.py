@@ -25,7 +25,7 @@ class Entry(dict[str, Any]):
 Entries = tuple[Entry, ...]
 
 
-def _unchanged(entry: Entry, _place: str) -> Entry:
+def _unchanged(entry: Entry, _place: str = "") -> Entry:
     return entry
 
 
@@ -36,6 +36,7 @@ class Records:
     `key` has the options that identify an entry. `required` has the required options (by default the key). With `ordered`, another order of
     the entries is a change. `fresh` is the Engine's JSON of a new entry. If an option in `renewed` changes, the other values are reset.
     `complete` completes and checks an entry of the user (its values, and its place such as "[1]"). It raises Unfit.
+    `writable` returns the values of an entry that the Engine may get.
     The order of the user is always kept, since Docker replaces the tasks of a service if an update has another one (IsTaskDirty).
     """
 
@@ -46,6 +47,7 @@ class Records:
     renewed: tuple[str, ...] = ()
     required: tuple[str, ...] = ()
     complete: Callable[[Entry, str], Entry] = _unchanged
+    writable: Callable[[Entry], Entry] = _unchanged
 
     def kind(self) -> Kind:
         """Return the type of such an option."""
@@ -127,16 +129,8 @@ class Records:
             raw = raws.get(self.name(entry))
             keeps = raw is not None and not self._renews(entry, self.read([raw])[0])
             base = raw if raw is not None and keeps else self.fresh or {}
-            written.append(table.write(self.rows, self._without_empty_sections(entry, base), base))
+            written.append(table.write(self.rows, self.writable(entry), base))
         return written
-
-    def _without_empty_sections(self, entry: Entry, base: Mapping[str, Any]) -> Entry:
-        """Omit each default that would create a section. The Engine starts no task whose bind mount has even empty VolumeOptions."""
-        needed = Entry(entry)
-        for row in self.rows:
-            if row.option in entry and entry[row.option] == row.absent and table.dig(base, row.keys[:-1]) is None:
-                del needed[row.option]
-        return needed
 
     def _renews(self, requested: Entry, found: Entry) -> bool:
         return any(option in requested and requested[option] != found.get(option) for option in self.renewed)

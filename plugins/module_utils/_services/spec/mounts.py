@@ -104,4 +104,14 @@ def _section(entry: Mapping[str, Any], section: str) -> dict[str, Any]:
     return {option.partition(".")[2]: value for option, value in entry.items() if option.startswith(f"{section}.")}
 
 
-MOUNTS = Records(ROWS, ("target",), fresh={"Type": "volume"}, renewed=("type",), complete=_check)
+def _of_its_type(entry: Entry) -> Entry:
+    """Omit the sections of other types. An entry that was read has their defaults, and the Engine rejects even an empty section."""
+    own = Entry()
+    for option, value in entry.items():
+        section, dot, _name = option.partition(".")
+        if not dot or entry.get("type") in (None, SECTIONS[section]):
+            own[option] = value
+    return own
+
+
+MOUNTS = Records(ROWS, ("target",), fresh={"Type": "volume"}, renewed=("type",), complete=_check, writable=_of_its_type)
