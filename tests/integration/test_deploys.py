@@ -76,6 +76,16 @@ def test_tasks_that_have_missed_a_change_of_ports_are_replaced(cluster: Machines
     assert (answering(cluster, 8471), answering(cluster, 8472)) == ([], cluster.nodes)
 
 
+def test_a_rollback_returns_to_the_earlier_mounts(cluster: Machines, ansible: Ansible) -> None:
+    others = [{"source": "deploy-files", "target": "/files", "read_only": True}, {"type": "tmpfs", "target": "/scratch"}]
+    for source in ("/etc/debian_version", "/etc/hosts"):
+        mounts = [{"type": "bind", "source": source, "target": "/shown", "read_only": True}, *others]
+        deploy(cluster, ansible, {"name": "deploy-web", "image": IMAGE, "mounts": mounts}).succeeded()
+    ansible.playbook("rollback.yml", "-e", "service=deploy-web").succeeded()
+    node, container = cluster.container("deploy-web")
+    assert cluster.shell(node, f"docker exec {container} cat /shown") == cluster.shell(node, "cat /etc/debian_version")
+
+
 def test_pinned_service_stays_with_its_data(cluster: Machines, ansible: Ansible) -> None:
     db = {"name": "deploy-db", "image": IMAGE, "mounts": [{"source": "deploy-db", "target": "/data"}]}
     db["placement"] = {"constraints": ["node.role == worker"]}

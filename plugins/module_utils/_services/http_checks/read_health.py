@@ -14,6 +14,8 @@ from ..._base.engine.client import Engine
 from ..._base.engine.logs import LOG_WIDTH, printable
 from .health import Health, health_check
 
+KILLED = 137
+
 
 def container_of(task: Document) -> str:
     """Return the ID of the container of a task, "" if it has none."""
@@ -34,7 +36,9 @@ def read_container_health(engine: Engine, container_id: str) -> Health | None:
     except SwarmError:
         return None
     config = container["Config"]
-    last_run = (dig(container, ("State", "Health", "Log")) or [{}])[-1]
+    runs = dig(container, ("State", "Health", "Log")) or [{}]
+    # the stop of an unhealthy container kills the check that runs at this moment
+    last_run = next((run for run in reversed(runs) if run.get("ExitCode") != KILLED), runs[-1])
     task = {"Spec": {"ContainerSpec": {"Env": config.get("Env")}}}
     return _health(dig(config, ("Healthcheck", "Test")) or (), last_run, task)
 
