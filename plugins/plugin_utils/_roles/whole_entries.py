@@ -64,7 +64,9 @@ def keys_of_inventory(run: Run, host: str, variable: str) -> Json | None:
     It does so if the variable is not that of the inventory or has no value, and if it may not remove.
     """
     own = run.site[host]
-    if variable_owner(run, host, variable) != INVENTORY or own.raw[own.source(variable)] is None or run.removal_obstacle:
+    if variable_owner(run, host, variable) != INVENTORY or run.removal_obstacle:
+        return None
+    if own.template(own.raw[own.source(variable)]) is None:
         return None
     keys: Json = own.value(variable) or {}
     return keys

@@ -64,6 +64,7 @@ OF_INVENTORY = "inventory/group_vars/all.yml"
 LAYOUTS = {
     "inventory": {OF_INVENTORY: {NAME: EDITED}},
     "play": {"plays/play.yml": [{**PLAY, "vars": {NAME: EDITED}}]},
+    "play alone": {OF_INVENTORY: {"other": 1}, "plays/play.yml": [{**PLAY, "vars": {NAME: EDITED}}]},
     "role": {
         "plays/play.yml": [{**PLAY, "tasks": [], "roles": ["shop"]}],
         "plays/roles/shop/vars/main.yml": {NAME: EDITED},
@@ -309,11 +310,19 @@ def test_each_owner_deletes_its_own_line_in_each_way(origins, run_module, tmp_pa
 
 
 @pytest.mark.parametrize("kind", [Service, Stack])
-@pytest.mark.parametrize(("old", "new"), [("play", "role"), ("role", "inventory"), ("inventory", "play"), ("play", "vars_files")])
+@pytest.mark.parametrize(("old", "new"), [("play", "role"), ("role", "inventory"), ("inventory", "play alone"), ("play", "vars_files")])
 def test_a_moved_entry_deletes_a_line_after_one_run_that_deletes_none(origins, run_module, tmp_path, kind, old, new):
     things = kind(run_module, tmp_path)
     for origin, parts in ((old, FULL), (new, "A"), (new, FULL), (old, "A")):
         things.run_origin(origins[origin], parts, "site")
         assert things.parts() == set(FULL)
     things.run_origin(origins[new], "A", "site")
+    assert things.parts() == {"A"}
+
+
+@pytest.mark.parametrize("kind", [Service, Stack, Container])
+def test_the_inventory_deletes_a_line_after_a_play_has_deployed_a_copy(origins, run_module, tmp_path, kind):
+    things = kind(run_module, tmp_path)
+    for origin, parts in (("inventory", FULL), ("play", FULL), ("inventory", "A")):
+        things.run_origin(origins[origin], parts, "site")
     assert things.parts() == {"A"}
