@@ -53,6 +53,8 @@ class _Trial:
     started: str = ""
     existed: bool = False
     involves_displaced: bool = False
+    has_log: bool = False
+    """Whether the failed container stays under another name."""
     is_open: bool = False
     """Whether the container has yet to serve the ports of the previous one. Its program can wait for a later object of the run."""
 
@@ -195,7 +197,7 @@ class Changes:
                     results.append(f"{previous} is restored.")
                 elif trial.started and name != failed:
                     results.append(f"Container {name} is stopped, since it had the port or the address of another one.")
-            if trial.started and not trial.existed and name == failed:
+            if trial.has_log and name == failed:
                 results.append(f"See `docker logs {aside(name, FAILED, trial.started)}`.")
         for old in self.displaced.values():
             with _reported(results, f"Container {old.name} is down, and could not start again"):
@@ -206,12 +208,19 @@ class Changes:
 
     def _withdraw(self, trial: _Trial) -> None:
         """Stop the container of a change. A new one stays for its log, until the next run."""
-        if trial.started:
-            # Docker can refuse to update a container while it restarts it
+        if not trial.started:
+            return
+        if trial.existed:
             self._stop(self._containers.one(trial.started, trial.entry))
-        if trial.started and not trial.existed:
+            return
+        try:
+            self._stop(self._containers.one(trial.started, trial.entry))
             self._engine.do(Call("POST", f"/containers/{trial.started}/update", body={"RestartPolicy": {"Name": "no"}}))
             self._post(trial.started, "rename", name=aside(trial.entry.name, FAILED, trial.started))
+            trial.has_log = True
+        except SwarmError:
+            # Docker can refuse these calls while it restarts the container, and the previous one needs its name
+            self._engine.do(Call("DELETE", f"/containers/{trial.started}", {"force": "true"}))
 
     def _restore(self, previous: Item, entry: Item) -> None:
         """Bring back a previous container. It also starts if it was not running, since an interrupted run can have stopped it."""

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import EngineError, SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.containers import boot
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.requested import defined_network
@@ -126,6 +126,20 @@ def test_the_old_container_runs_again_if_the_new_one_fails(host: Host) -> None:
     assert message == f"Container web has exited with code 1. The previous container is restored. See `docker logs {failed}`."
     assert (host["web"]["Id"], host["web"]["State"]["Running"]) == (old, True)
     assert host.apply(WEB) == [f"remove container {failed}"]
+
+
+def test_the_old_container_runs_again_if_docker_refuses_to_set_the_new_one_aside(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse_updates(call: Call, *arguments: Any, do: Any = host.engine.do) -> Any:
+        if call.path.endswith("/update"):
+            raise SwarmError("Docker refused: cannot update a stopped container")
+        return do(call, *arguments)
+
+    host.apply(WEB)
+    old = host["web"]["Id"]
+    monkeypatch.setattr(host.engine, "do", refuse_updates)
+    message = host.attempt({**WEB, "args": ["false"]})["msg"]
+    assert "The previous container is restored" in message and "docker logs" not in message
+    assert (host.names, host["web"]["Id"], host["web"]["State"]["Running"]) == (["web"], old, True)
 
 
 @pytest.mark.parametrize("last", ["/rename", "/create", "/start", "DELETE"])
