@@ -33,7 +33,11 @@ def test_the_role_runs_the_modules_of_the_playbook_with_the_variables_of_the_pla
     of_playbook = play("site", HOSTS, **variables)
     done = play(own(vars=variables), HOSTS)
     assert (done.returncode, sorted(done.changes)) == (0, sorted(of_playbook.changes)), done.output
-    assert done.of("services") == of_playbook.of("services") and deployed(done) == ["web"]
+    # the playbook has got its entry with -e, which owns nothing
+    options = of_playbook.of("services")["m1"]
+    owned = [{**entry, "_defined_by": "entry:file play.yml"} for entry in options["services"]]
+    assert done.of("services") == {"m1": {**options, "services": owned}}
+    assert deployed(done) == ["web"]
     steps = [call.options["step"] if call.module == "_lock" else call.module for call in done.calls]
     assert steps.index("take") < steps.index("services") < steps.index("release")
     assert done.output.count("Plan for 2 hosts") == done.output.count("Result: ") == 1

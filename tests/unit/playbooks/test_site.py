@@ -308,6 +308,9 @@ def compared(module: str, options: Mapping[str, Any], member: bool) -> tuple[str
     Only its plan needs the swarm that the module cluster will create.
     """
     ignored = (*NOT_PLANNED, *(ADDRESSES if member else ()), *(("_site",) if module in ("cluster", "networks", "ingress_network") else ()))
+    if "corrections" in options.get("_site", ()) and module in ("secrets", "configs"):
+        # only `site` applies the entries of the services in a later phase
+        ignored += ("_site",)
     if "_role" in options:
         # only `site` can tell its first run on a host
         options = {**options, "_role": {name: value for name, value in options["_role"].items() if name != "_first_file"}}
