@@ -210,7 +210,7 @@ def test_an_upgrade_is_planned_with_the_leader_last() -> None:
 @pytest.mark.parametrize(
     ("variables", "problem"),
     [
-        ({}, "or set upgrade_allow_interruption: true"),
+        ({}, "set `upgrade_allow_interruption: true`"),
         ({"upgrade_allow_interruption": True, "version": "29.1.3"}, "no traffic between Docker 28.5.2 and 29.1.3"),
         ({"upgrade_allow_interruption": True, "ansible_connection": "local"}, "Ansible runs on this host"),
     ],
