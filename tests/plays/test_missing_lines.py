@@ -90,20 +90,23 @@ def use_other_folders(stage: Stage) -> dict[str, Any]:
     with stage.hosts(workers=()):
         stage.write("compose.yml", {"services": {"web": {"image": "shop:1"}}})
         stage.prepare("site", {**variables, **stacks}, "--skip-tags", "firewall,host")
-        stage.write("ops/group_vars/swarm.yml", {"swarm_labels": HOST["swarm_labels"]})
-        stage.write("ops/hosts.yml", play(role("nodes")))
-        stage.prepare([{"import_playbook": "ops/hosts.yml"}], variables)
-        stage.prepare("site", variables, "--tags", "nodes")
+        stage.write("playbooks/group_vars/swarm.yml", {"swarm_labels": HOST["swarm_labels"]})
+        stage.write("playbooks/hosts.yml", play(role("nodes")))
+        stage.prepare([{"import_playbook": "playbooks/hosts.yml"}], variables)
+        site = stage.play("site", variables, "--tags", "nodes")
+        (stage.project / "playbooks/group_vars/swarm.yml").unlink()
         # the inventory is in infra with its Compose file, and the current directory is that of another project
         stage.write("infra/compose.yml", {"services": {"web": {"image": "shop:1"}}})
         stage.write("infra/stacks.yml", {"swarm": {"vars": stacks}})
         stage.write("compose.yml", {"services": {"web": {"image": "blog:1"}}})
-        return {"stack": stage.play("stack", SWARM, "-i", "infra/stacks.yml", "-e", "stack=shop"), "label": host_settings(stage)[0]}
+        stack = stage.play("stack", SWARM, "-i", "infra/stacks.yml", "-e", "stack=shop")
+        return {"site": site, "stack": stack, "label": host_settings(stage)[0]}
 
 
-def test_neither_the_folder_of_a_playbook_nor_that_of_another_project_counts_as_the_inventory() -> None:
+def test_a_run_stops_for_the_variables_of_another_playbook_and_the_files_of_another_project() -> None:
     seen = play_scenario(TREE, use_other_folders)
     assert seen["label"] == "ssd"
+    assert seen["site"].returncode and "playbooks/group_vars/swarm.yml" in seen["site"].output, seen["site"].output[-2500:]
     assert seen["stack"].returncode and "beside the inventory" in " ".join(seen["stack"].output.split()), seen["stack"].output[-2500:]
 
 
