@@ -66,7 +66,8 @@ def keys_of_inventory(run: Run, host: str, variable: str) -> Json | None:
     own = run.site[host]
     if variable_owner(run, host, variable) != INVENTORY or run.removal_obstacle:
         return None
-    if own.template(own.raw[own.source(variable)]) is None:
-        return None
+    # first, since it has the message for a template that fails
     keys: Json = own.value(variable) or {}
+    if not keys and own.template(own.raw[own.source(variable)]) is None:
+        return None
     return keys
