@@ -18,6 +18,7 @@ from __future__ import annotations
 
 import socket
 import struct
+import sys
 from collections.abc import Iterator
 from typing import Any
 
@@ -47,6 +48,29 @@ OUTGOING = 1
 ALLOW, BLOCK = 0, 1
 """The actions of an IPsec policy."""
 
+# The types of attributes, with their names in the kernel's headers.
+IFLA_ADDRESS, IFLA_IFNAME, IFLA_MTU, IFLA_LINK, IFLA_MASTER, IFLA_LINKINFO = 1, 3, 4, 5, 10, 18
+IFLA_INFO_KIND, IFLA_INFO_DATA, IFLA_INFO_SLAVE_DATA = 1, 2, 5
+IFLA_BRPORT_STATE = 1
+IFLA_VXLAN_ID, IFLA_VXLAN_PORT = 1, 15
+IFA_ADDRESS, IFA_LOCAL = 1, 2
+NDA_DST, NDA_LLADDR = 1, 2
+TCA_KIND = 1
+NFTA_CHAIN_TABLE, NFTA_CHAIN_NAME, NFTA_CHAIN_HOOK, NFTA_CHAIN_POLICY = 1, 3, 4, 5
+XFRMA_TMPL, XFRMA_MARK = 5, 21
+NF_DROP = bytes(4)
+NFGENMSG_SIZE = 4
+
+# The bytes of the fields of struct xfrm_usersa_info.
+STATE_DADDR, STATE_SPI, STATE_SADDR = slice(56, 72), slice(72, 76), slice(80, 96)
+STATE_PACKETS, STATE_REQID, STATE_FAMILY = slice(168, 176), slice(208, 212), slice(212, 214)
+# Those of struct xfrm_userpolicy_info, which begins with its selector.
+POLICY_DADDR, POLICY_SADDR, POLICY_DPORT, POLICY_FAMILY = slice(0, 16), slice(16, 32), slice(32, 34), slice(40, 42)
+POLICY_DIR, POLICY_ACTION, POLICY_SIZE = 160, 161, 168
+# Those of struct xfrm_user_tmpl and struct xfrm_mark.
+TEMPLATE_SPI, TEMPLATE_REQID, TEMPLATE_SIZE = slice(16, 20), slice(44, 48), 64
+MARK_VALUE = slice(0, 4)
+
 
 def links() -> dict[str, dict[str, Any]]:
     """Return the interfaces by name, each with its `addresses` in CIDR form.
@@ -58,24 +82,24 @@ def links() -> dict[str, dict[str, Any]]:
     for message in _dump(ROUTE, GET_LINK, LINK.pack(socket.AF_UNSPEC, 0, 0, 0, 0)):
         _family, _type, index, flags, _change = LINK.unpack_from(message)
         values = _attributes(message[LINK.size :])
-        information = _attributes(values.get(18, b""))
-        kind = _text(information.get(1, b""))
+        information = _attributes(values.get(IFLA_LINKINFO, b""))
+        kind = _text(information.get(IFLA_INFO_KIND, b""))
         link: dict[str, Any] = {
             "index": index,
             "kind": kind,
             "addresses": by_index.get(index, []),
             "up": bool(flags & IFF_UP),
             "carrier": bool(flags & IFF_LOWER_UP),
-            "mtu": _number(values.get(4)),
-            "mac": _mac(values.get(1, b"")),
-            "master": _number(values.get(10)),
-            "peer": _number(values.get(5)),
-            "blocked": _attributes(information.get(5, b"")).get(1, FORWARDING) != FORWARDING,
+            "mtu": _number(values.get(IFLA_MTU)),
+            "mac": _mac(values.get(IFLA_ADDRESS, b"")),
+            "master": _number(values.get(IFLA_MASTER)),
+            "peer": _number(values.get(IFLA_LINK)),
+            "blocked": _attributes(information.get(IFLA_INFO_SLAVE_DATA, b"")).get(IFLA_BRPORT_STATE, FORWARDING) != FORWARDING,
         }
         if kind == "vxlan":
-            options = _attributes(information.get(2, b""))
-            link["vni"], link["port"] = _number(options.get(1)), int.from_bytes(options.get(15, b""), "big")
-        found[_text(values[3])] = link
+            options = _attributes(information.get(IFLA_INFO_DATA, b""))
+            link["vni"], link["port"] = _number(options.get(IFLA_VXLAN_ID)), int.from_bytes(options.get(IFLA_VXLAN_PORT, b""), "big")
+        found[_text(values[IFLA_IFNAME])] = link
     return found
 
 
@@ -85,7 +109,7 @@ def _addresses() -> dict[int, list[str]]:
     for message in _dump(ROUTE, GET_ADDRESS, ADDRESS.pack(socket.AF_UNSPEC, 0, 0, 0, 0)):
         _family, prefix, _flags, _scope, index = ADDRESS.unpack_from(message)
         values = _attributes(message[ADDRESS.size :])
-        found.setdefault(index, []).append(f"{_address(values.get(2) or values[1])}/{prefix}")
+        found.setdefault(index, []).append(f"{_address(values.get(IFA_LOCAL) or values[IFA_ADDRESS])}/{prefix}")
     return found
 
 
@@ -95,8 +119,8 @@ def neighbors(permanent: bool = True) -> dict[str, str]:
     for message in _dump(ROUTE, GET_NEIGHBOR, NEIGHBOR.pack(socket.AF_INET, 0, 0, 0, 0)):
         _family, _index, state, _flags, _type = NEIGHBOR.unpack_from(message)
         values = _attributes(message[NEIGHBOR.size :])
-        if 1 in values and (state & PERMANENT or not permanent):
-            found[_address(values[1])] = "" if state & FAILED else _mac(values.get(2, b""))
+        if NDA_DST in values and (state & PERMANENT or not permanent):
+            found[_address(values[NDA_DST])] = "" if state & FAILED else _mac(values.get(NDA_LLADDR, b""))
     return found
 
 
@@ -105,9 +129,10 @@ def forwarding(only_learned: bool = False) -> dict[str, str]:
     found = {}
     for message in _dump(ROUTE, GET_NEIGHBOR, NEIGHBOR.pack(AF_BRIDGE, 0, 0, 0, 0)):
         values = _attributes(message[NEIGHBOR.size :])
-        is_lasting = NEIGHBOR.unpack_from(message)[2] & (PERMANENT | STATIC)
-        if 1 in values and 2 in values and not (only_learned and is_lasting):
-            found[_mac(values[2])] = _address(values[1])
+        _family, _index, state, _flags, _type = NEIGHBOR.unpack_from(message)
+        is_lasting = state & (PERMANENT | STATIC)
+        if NDA_DST in values and NDA_LLADDR in values and not (only_learned and is_lasting):
+            found[_mac(values[NDA_LLADDR])] = _address(values[NDA_DST])
     return found
 
 
@@ -116,7 +141,7 @@ def queues() -> dict[int, list[str]]:
     found: dict[int, list[str]] = {}
     for message in _dump(ROUTE, GET_QUEUE, QUEUE.pack(socket.AF_UNSPEC, 0, 0, 0, 0)):
         _family, index, _handle, _parent, _information = QUEUE.unpack_from(message)
-        found.setdefault(index, []).append(_text(_attributes(message[QUEUE.size :])[1]))
+        found.setdefault(index, []).append(_text(_attributes(message[QUEUE.size :])[TCA_KIND]))
     return found
 
 
@@ -124,29 +149,30 @@ def nftables_chains() -> list[dict[str, Any]]:
     """Return the nftables chains that have a hook (linux/netfilter/nf_tables.h). Empty without nftables."""
     families = {1: "inet", 2: "ip", 3: "arp", 5: "netdev", 7: "bridge", 10: "ip6"}
     try:
-        chains = [(families.get(message[0], ""), _attributes(message[4:])) for message in _dump(NETFILTER, GET_CHAIN, bytes(4))]
+        messages = list(_dump(NETFILTER, GET_CHAIN, bytes(NFGENMSG_SIZE)))
     except OSError:
         return []
-    return [
-        {"family": family, "table": _text(values[1]), "name": _text(values[3]), "drops": values.get(5) == bytes(4)}
-        for family, values in chains
-        if 4 in values
-    ]
+    found = []
+    for message in messages:
+        family, values = families.get(message[0], ""), _attributes(message[NFGENMSG_SIZE:])
+        if NFTA_CHAIN_HOOK in values:
+            table, name = _text(values[NFTA_CHAIN_TABLE]), _text(values[NFTA_CHAIN_NAME])
+            found.append({"family": family, "table": table, "name": name, "drops": values.get(NFTA_CHAIN_POLICY) == NF_DROP})
+    return found
 
 
 def ipsec_states() -> list[dict[str, Any]]:
     """Return the IPsec states (security associations) without their keys (struct xfrm_usersa_info)."""
     found = []
     for message in _dump(XFRM, GET_STATE):
-        family = struct.unpack_from("=H", message, 212)[0]
-        destination, spi, source = message[56:72], message[72:76], message[80:96]
+        family = int.from_bytes(message[STATE_FAMILY], sys.byteorder)
         found.append(
             {
-                "from": _sized(source, family),
-                "to": _sized(destination, family),
-                "spi": int.from_bytes(spi, "big"),
-                "reqid": struct.unpack_from("=I", message, 208)[0],
-                "packets": struct.unpack_from("=Q", message, 168)[0],
+                "from": _sized(message[STATE_SADDR], family),
+                "to": _sized(message[STATE_DADDR], family),
+                "spi": int.from_bytes(message[STATE_SPI], "big"),
+                "reqid": _number(message[STATE_REQID]),
+                "packets": int.from_bytes(message[STATE_PACKETS], sys.byteorder),
             }
         )
     return found
@@ -156,19 +182,19 @@ def ipsec_policies(action: int = ALLOW) -> list[dict[str, Any]]:
     """Return the outgoing IPsec policies with this action (struct xfrm_userpolicy_info), each with its UDP `port`."""
     found = []
     for message in _dump(XFRM, GET_POLICY):
-        if message[160] != OUTGOING or message[161] != action:
+        if message[POLICY_DIR] != OUTGOING or message[POLICY_ACTION] != action:
             continue
-        (family,) = struct.unpack_from("=H", message, 40)
-        values = _attributes(message[168:])
-        template = values.get(5, bytes(64))
+        family = int.from_bytes(message[POLICY_FAMILY], sys.byteorder)
+        values = _attributes(message[POLICY_SIZE:])
+        template = values.get(XFRMA_TMPL, bytes(TEMPLATE_SIZE))
         found.append(
             {
-                "from": _sized(message[16:32], family),
-                "to": _sized(message[0:16], family),
-                "port": int.from_bytes(message[32:34], "big"),
-                "mark": _number(values.get(21, b"")[:4]),
-                "spi": int.from_bytes(template[16:20], "big"),
-                "reqid": struct.unpack_from("=I", template, 44)[0],
+                "from": _sized(message[POLICY_SADDR], family),
+                "to": _sized(message[POLICY_DADDR], family),
+                "port": int.from_bytes(message[POLICY_DPORT], "big"),
+                "mark": _number(values.get(XFRMA_MARK, b"")[MARK_VALUE]),
+                "spi": int.from_bytes(template[TEMPLATE_SPI], "big"),
+                "reqid": _number(template[TEMPLATE_REQID]),
             }
         )
     return found
