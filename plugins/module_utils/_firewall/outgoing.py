@@ -15,7 +15,7 @@ from functools import cached_property
 
 from .removal.plan import Way, sent_packet
 from .removal.verdicts import by_base_chain, is_ours
-from .rules.model import DATA_PATH, MANAGEMENT, VRRP, Desired, Opening, Rule
+from .rules.model import DATA_PATH, MANAGEMENT, VRRP, Desired, Opening, PeerRule
 from .rules.peers import Uses
 from .rules.plan import join_words
 from .ruleset.model import Ruleset
@@ -34,7 +34,7 @@ class Outgoing:
     """The `openings` that the swarm needs, and the packets that it `sends` now. The `waiting` ones need an interface that is missing."""
 
     openings: tuple[Opening, ...] = ()
-    sends: Sequence[tuple[Rule, Way]] = ()
+    sends: Sequence[tuple[PeerRule, Way]] = ()
     waiting: Sequence[Opening] = ()
 
     def warnings(self) -> list[str]:
@@ -80,14 +80,14 @@ class Output:
                     sends.append((rule, way))
         return Outgoing(tuple(openings), sends, waiting)
 
-    def _can_return(self, rule: Rule, way: Way, interface: str) -> bool:
+    def _can_return(self, rule: PeerRule, way: Way, interface: str) -> bool:
         """Return whether the interface of an earlier rule is missing, or still has the address of this host without carrying the route."""
         # before a join, the module alone does not know which address that is
         own = self._addresses_for(rule) or list(self.addresses)
         has_address = interface != way.interface and any(self.addresses.get(address) == interface for address in own)
         return has_address or interface not in ("", *self.addresses.values())
 
-    def _used_ways(self, rule: Rule) -> Iterator[Way]:
+    def _used_ways(self, rule: PeerRule) -> Iterator[Way]:
         """Leave out what the host blocks on purpose: it admits the port on another network, or 2377 towards another node."""
         unused = {*self.uses.nodes, *self.uses.data_path} - set(self._addresses_for(rule))
         ways = [way for way in self.ways if way.source not in unused]
@@ -98,17 +98,17 @@ class Output:
             if way not in closed or not alternatives or self._is_certain(rule, way):
                 yield way
 
-    def _addresses_for(self, rule: Rule) -> Sequence[str]:
+    def _addresses_for(self, rule: PeerRule) -> Sequence[str]:
         """Each node can become a manager, also without a run. A floating address can be on any network."""
         if rule == VRRP:
             return [*self.uses.nodes, *self.uses.data_path]
         return self.uses.data_path if rule.purpose in DATA_PATH else self.uses.nodes
 
-    def _begins_right(self, rule: Rule, way: Way) -> bool:
+    def _begins_right(self, rule: PeerRule, way: Way) -> bool:
         """Return whether the way begins at the address that this host has for the port."""
         return rule == VRRP or way.destination in self._addresses_for(rule)
 
-    def _is_certain(self, rule: Rule, way: Way) -> bool:
+    def _is_certain(self, rule: PeerRule, way: Way) -> bool:
         return self._begins_right(rule, way) and (rule != MANAGEMENT or way.source in self.uses.managers)
 
     def _is_translated(self, way: Way) -> bool:
@@ -118,13 +118,13 @@ class Output:
         """Return "" if the interface can change: for an address on `lo` with dynamic routes, and behind NAT."""
         return "" if self._is_translated(way) or self.addresses.get(way.destination) != way.interface else way.interface
 
-    def _needs_rule(self, rule: Rule, way: Way) -> bool:
+    def _needs_rule(self, rule: PeerRule, way: Way) -> bool:
         """Return false for a data path that passes anyway, if our rule would open it on all interfaces."""
         if self.names_interfaces or rule.purpose not in DATA_PATH or not filters_output(self.rulesets[way.family], way.family):
             return True
         return self._blocks(sent_packet(rule, way), lambda outcome: not outcome.accepted)
 
-    def _awaits_interface(self, rule: Rule, way: Way) -> bool:
+    def _awaits_interface(self, rule: PeerRule, way: Way) -> bool:
         """Return whether the host blocks a packet on each interface that it has now, but not on any other."""
 
         def blocks(interface: str | None) -> bool:

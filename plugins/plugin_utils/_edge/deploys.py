@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from ...module_utils._base.core.plan import Effects
 from ...module_utils._base.core.table import Document, Json
-from ...module_utils._services.spec.edge_labels import Route
+from ...module_utils._services.spec.edge_labels import EdgeRoute
 from .._model.run import Run
 from .._plan.combined import SitePlan
 from .._plan.host_results import host_results
@@ -32,7 +32,7 @@ def edge_hosts(run: Run) -> Sequence[str]:
     return list(run.own.raw["groups"].get(EDGE, ()))
 
 
-def titles(routes: Iterable[Route]) -> str:
+def titles(routes: Iterable[EdgeRoute]) -> str:
     """Return the routes for a message."""
     return ", ".join(sorted({route.title for route in routes}))
 
@@ -73,7 +73,7 @@ class Changes:
         return any(port.get("mode") == "host" for port in self.after.get(service, {}).get("publish") or ())
 
     @property
-    def moved_routes(self) -> list[Route]:
+    def moved_routes(self) -> list[EdgeRoute]:
         """Return the routes that get another port, other nodes, or other labels."""
         later = {backend.name: backend for backend in _backends(self.after)}
         moved = []
@@ -85,7 +85,7 @@ class Changes:
         return moved
 
     @property
-    def displaced_routes(self) -> list[Route]:
+    def displaced_routes(self) -> list[EdgeRoute]:
         """Return the routes whose old port goes to another service. HAProxy cannot tell when, so it gives the port up first."""
         later = _swarm(self.after)
         staying = {backend.name for backend in _backends(self.after)}
@@ -97,7 +97,7 @@ class Changes:
         return displaced
 
     @property
-    def new_routes(self) -> list[Route]:
+    def new_routes(self) -> list[EdgeRoute]:
         earlier = {backend.route.title for backend in _backends(self.before)}
         return [backend.route for backend in _backends(self.after) if backend.route.title not in earlier]
 

@@ -13,7 +13,7 @@ from functools import cached_property
 
 from ...module_utils._cluster.nodes.stale import without_stale
 from ...module_utils._hosts.haproxy.model import Configured, Server, endpoint, servers_in
-from ...module_utils._services.spec.edge_labels import TCP, Route
+from ...module_utils._services.spec.edge_labels import TCP, EdgeRoute
 from .haproxy import backend_lines
 from .plan import Backend, BackendNode, addresses_by_hostname, available, proxied_nodes, show_backend, valid_backends
 from .swarm import Swarm
@@ -60,7 +60,7 @@ class Edge:
         nodes = proxied_nodes(without_stale(self.swarm.nodes), self.addresses)
         return {**{node.address: node for node in nodes}, **self._active}
 
-    def targets(self, route: Route) -> set[str]:
+    def targets(self, route: EdgeRoute) -> set[str]:
         """Return the configured backends that get the requests of a route, with "" if the host lacks a part of the route."""
         if route.mode == TCP:
             return {listener["backend"] for listener in self.configured.listeners if listener["port"] == route.listen} or {""}
@@ -165,7 +165,7 @@ class Edge:
                         f"mesh would send its clients to {name}. Publish another port, or remove the labels of that route."
                     )
 
-    def missing_routes(self) -> list[Route]:
+    def missing_routes(self) -> list[EdgeRoute]:
         """Return the routes in the labels that the host lacks, or sends to the backend of another route."""
         missing = []
         for backend in self.requested:
@@ -174,7 +174,7 @@ class Edge:
                 missing.append(backend.route)
         return missing
 
-    def stale_routes(self) -> list[Route]:
+    def stale_routes(self) -> list[EdgeRoute]:
         """Return the routes whose backend lacks a node that can get a task, or has a server that can lead to another service."""
         stale = []
         for backend in self.requested:

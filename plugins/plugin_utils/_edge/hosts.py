@@ -12,7 +12,7 @@ from functools import cached_property
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json, Unfit
 from ...module_utils._hosts.haproxy.model import FILE, Configured
-from ...module_utils._services.spec.edge_labels import Route
+from ...module_utils._services.spec.edge_labels import EdgeRoute
 from .._model.run import Run
 from .._results.common import EDGE_PROBED, EDGE_READ, EDGE_SWARM_NOW, EDGE_WRITTEN
 from .._results.objects import EDGE_REPORT
@@ -130,7 +130,7 @@ class EdgeHosts:
             return dict(self._run.result(EDGE_REPORT).get("serving", {}))
         return {backend.name: sorted(backend.serving(self.swarm)) for backend in valid_backends(self.swarm, {})}
 
-    def _moved_routes(self) -> Iterator[Route]:
+    def _moved_routes(self) -> Iterator[EdgeRoute]:
         """Yield the routes that answer at new endpoints, which a host that was not read can lack."""
         before = self.serving()
         for backend in valid_backends(self._later, {}):

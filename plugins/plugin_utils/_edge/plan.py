@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._hosts.haproxy.model import endpoint
-from ...module_utils._services.spec.edge_labels import HTTP, PREFIX, TCP, Route, read_routes
+from ...module_utils._services.spec.edge_labels import HTTP, PREFIX, TCP, EdgeRoute, read_routes
 from .line_breaks import has_line_break
 from .swarm import Swarm
 
@@ -39,7 +39,7 @@ class BackendNode:
 class Backend:
     """A route with its published port, and the nodes on which this port answers or can answer after a move."""
 
-    route: Route
+    route: EdgeRoute
     published: int
     nodes: tuple[BackendNode, ...]
 
@@ -271,7 +271,7 @@ def _backends(service: Shown, pool: Sequence[BackendNode], swarm: Swarm, occupie
     return backends
 
 
-def _published_port(route: Route, service: Shown) -> int:
+def _published_port(route: EdgeRoute, service: Shown) -> int:
     ports = [port for port in service["ports"] if port["protocol"] == "tcp" and route.port in (0, port["target_port"])]
     if not ports:
         wanted = f"container port {route.port}" if route.port else "a TCP port"
@@ -303,7 +303,7 @@ def _conflicts(backends: Sequence[Backend], taken: Mapping[int, str]) -> list[st
     return problems
 
 
-def _claims(route: Route) -> Iterable[tuple[Any, str]]:
+def _claims(route: EdgeRoute) -> Iterable[tuple[Any, str]]:
     """Return what only one route can have, as a key and as text: a port, or a host name with a path."""
     if route.mode == TCP:
         yield route.listen, f"port {route.listen}"

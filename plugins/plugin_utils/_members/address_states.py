@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ...module_utils._cluster.membership.address_checks import READDRESS, address_differences, knows_a_manager
 from ...module_utils._cluster.membership.problems import DEMOTE_FIRST, RECOVER_FIRST, HostProblem
-from .reported import Cluster, ReportedHost
+from .reported import ReportedCluster, ReportedHost
 
 DIFFERS = "address_differs"
 UNREACHABLE = "address_unreachable"
@@ -19,7 +19,7 @@ ON_EVERY_HOST = ("lo", "docker0", "docker_gwbridge")
 """Interfaces that exist on every host. Packets to their addresses never leave the host."""
 
 
-def wrong_addresses(host: ReportedHost, cluster: Cluster) -> Iterator[HostProblem]:
+def wrong_addresses(host: ReportedHost, cluster: ReportedCluster) -> Iterator[HostProblem]:
     """Compare the addresses that a node has stored with the interfaces of its host, the inventory and the other hosts."""
     if not host.member or not host.membership.node_addr:
         return
@@ -41,7 +41,7 @@ def wrong_addresses(host: ReportedHost, cluster: Cluster) -> Iterator[HostProble
         yield from _other_address(host, cluster)
 
 
-def _gone(host: ReportedHost, cluster: Cluster) -> HostProblem:
+def _gone(host: ReportedHost, cluster: ReportedCluster) -> HostProblem:
     reason = f"this node advertises {host.membership.node_addr}, but its host no longer has this address{_seen(host, cluster)}"
     again = "Add the address to the host again, or start its interface. If the host has a new address"
     after = ""
@@ -56,7 +56,7 @@ def _gone(host: ReportedHost, cluster: Cluster) -> HostProblem:
     return HostProblem(GONE, host.name, reason, f"{again}, set it in the inventory, and run the playbook readdress{after}")
 
 
-def _other_address(host: ReportedHost, cluster: Cluster) -> Iterator[HostProblem]:
+def _other_address(host: ReportedHost, cluster: ReportedCluster) -> Iterator[HostProblem]:
     address = host.membership.node_addr
     others = [other.name for other in cluster.advertisers.get(address, ()) if other is not host and other.address_here is not False]
     if host.interface in ON_EVERY_HOST or others:
@@ -81,6 +81,6 @@ def _few_managers(host: ReportedHost) -> str:
     return hints.get(len(host.membership.managers), "") if host.membership.role == "manager" else ""
 
 
-def _seen(host: ReportedHost, cluster: Cluster) -> str:
+def _seen(host: ReportedHost, cluster: ReportedCluster) -> str:
     source = cluster.sources.get(host.membership.node_id, "")
     return f". The managers see connections from {source}" if source not in ("", "0.0.0.0", host.membership.node_addr) else ""

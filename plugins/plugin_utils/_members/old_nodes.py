@@ -9,15 +9,15 @@ from collections.abc import Sequence
 from ...module_utils._base.core.table import Document
 from ...module_utils._cluster.membership.addresses import resolved
 from ...module_utils._cluster.nodes.stale import own_address, stale_nodes
-from .reported import Cluster, ReportedHost
+from .reported import ReportedCluster, ReportedHost
 
 
-def successors(cluster: Cluster) -> dict[str, str]:
+def successors(cluster: ReportedCluster) -> dict[str, str]:
     """Return the ID of each stale node with that of its successor."""
     return stale_nodes(cluster.nodes, {host.membership.node_id for host in cluster.hosts if host.member})
 
 
-def old_managers(cluster: Cluster, by_hostname: bool = True) -> dict[str, str]:
+def old_managers(cluster: ReportedCluster, by_hostname: bool = True) -> dict[str, str]:
     """Return the IDs of such nodes that still count for the majority, each with its host.
 
     Hostnames are not unique, so one can also belong to a manager that is only switched off.
@@ -27,7 +27,7 @@ def old_managers(cluster: Cluster, by_hostname: bool = True) -> dict[str, str]:
     return _hosts_of(lost, cluster, by_hostname)
 
 
-def managers_without_vote(cluster: Cluster) -> dict[str, str]:
+def managers_without_vote(cluster: ReportedCluster) -> dict[str, str]:
     """Return the IDs of such nodes that were managers before a forced new cluster, each with its host."""
     lost = [node for node in cluster.nodes if has_lost_vote(node)]
     return _hosts_of(lost, cluster, by_hostname=True)
@@ -38,7 +38,7 @@ def has_lost_vote(node: Document) -> bool:
     return bool(node.get("reachability") == "" and node["role"] == "manager" and node["state"] != "ready")
 
 
-def _hosts_of(nodes: Sequence[Document], cluster: Cluster, by_hostname: bool) -> dict[str, str]:
+def _hosts_of(nodes: Sequence[Document], cluster: ReportedCluster, by_hostname: bool) -> dict[str, str]:
     current = {host.membership.node_id for host in cluster.hosts if host.member}
     # a host in any other state can still be its old node
     hosts = [host for host in cluster.hosts if not host.member or host.membership.node_id in cluster.ids]

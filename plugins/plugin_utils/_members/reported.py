@@ -54,7 +54,7 @@ class ReportedHost:
 
 
 @dataclass(frozen=True)
-class Cluster:
+class ReportedCluster:
     """All hosts of a play, the name of the live manager that the play uses (empty without one), and the nodes that it lists.
 
     `unlock_key` is true if the user has set one. `addresses` are those of all hosts in the inventory, including hosts that do not answer.

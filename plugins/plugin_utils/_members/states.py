@@ -29,7 +29,7 @@ from ...module_utils._cluster.membership.problems import (
 from ...module_utils._cluster.nodes.stale import removal_advice
 from . import address_states
 from .old_nodes import managers_without_vote, old_managers, successors
-from .reported import CLOCK_WARNING, Cluster, ReportedHost, read_host
+from .reported import CLOCK_WARNING, ReportedCluster, ReportedHost, read_host
 
 IN_ANOTHER_SWARM = "in_another_swarm"
 MANAGERS_UNREACHABLE = "managers_unreachable"
@@ -48,7 +48,7 @@ _WITHOUT_ADDRESS = (HALF_JOINED, FAILED, ISOLATED, QUORUM_LOST, LEADERLESS)
 """The states of a node that follow from an address that is gone. Their fixes would not help."""
 
 
-def findings(cluster: Cluster, ignored: Sequence[str] = (), demoted: Collection[str] = ()) -> tuple[HostProblem, ...]:
+def findings(cluster: ReportedCluster, ignored: Sequence[str] = (), demoted: Collection[str] = ()) -> tuple[HostProblem, ...]:
     """Return all problems of the hosts. Those with an `ignored` state are warnings. The run demotes the nodes in `demoted`."""
     # if two hosts are the same node, the address in the list of nodes changes between the two
     cloned = {host.name for hosts in _hosts_with_same_id(cluster).values() for host in hosts}
@@ -69,12 +69,12 @@ def findings(cluster: Cluster, ignored: Sequence[str] = (), demoted: Collection[
     return tuple(replace(finding, warning=finding.warning or finding.state in ignored) for finding in found)
 
 
-def hosts_of_other_swarms(cluster: Cluster) -> tuple[HostProblem, ...]:
+def hosts_of_other_swarms(cluster: ReportedCluster) -> tuple[HostProblem, ...]:
     """Return only the problems of hosts that are not in the swarm of the others."""
     return (*_manager_of_other_swarm(cluster), *_members_of_other_swarms(cluster))
 
 
-def unlockable(cluster: Cluster) -> tuple[str, ...]:
+def unlockable(cluster: ReportedCluster) -> tuple[str, ...]:
     """Return the locked managers with a known unlock key: from a live manager of the same swarm, otherwise from the user."""
     live = cluster.live_manager
     locked = [host for host in cluster.hosts if host.membership.state == "locked"]
@@ -83,7 +83,7 @@ def unlockable(cluster: Cluster) -> tuple[str, ...]:
     return tuple(host.name for host in locked if not host.swarm or host.swarm == live.swarm)
 
 
-def _manager_of_other_swarm(cluster: Cluster) -> Iterator[HostProblem]:
+def _manager_of_other_swarm(cluster: ReportedCluster) -> Iterator[HostProblem]:
     live = cluster.live_manager
     if live and not any(host.manager and host.membership.node_id in cluster.ids for host in cluster.hosts):
         reason = f"this host manages a swarm, but no host of the managers' group is in this swarm (node {live.membership.node_id})"
@@ -94,19 +94,19 @@ def _manager_of_other_swarm(cluster: Cluster) -> Iterator[HostProblem]:
         yield HostProblem(IN_ANOTHER_SWARM, live.name, reason, fix)
 
 
-def _incomplete_restores(cluster: Cluster) -> Iterator[HostProblem]:
+def _incomplete_restores(cluster: ReportedCluster) -> Iterator[HostProblem]:
     for host in cluster.hosts:
         if host.is_restoring:
             reason = "the restore of the swarm is incomplete. No client reaches the containers of this host, which can lack their data"
             yield HostProblem(FAILED, host.name, reason, "Run the playbook restore again, or remove the swarm with the playbook reset")
 
 
-def _leaderless_hosts(cluster: Cluster) -> list[ReportedHost]:
+def _leaderless_hosts(cluster: ReportedCluster) -> list[ReportedHost]:
     """Return the managers whose Engines run, but reach no leader."""
     return [host for host in cluster.hosts if host.membership.state == "active" and leaderless(host.membership)]
 
 
-def _managers_without_leader(cluster: Cluster) -> Iterator[HostProblem]:
+def _managers_without_leader(cluster: ReportedCluster) -> Iterator[HostProblem]:
     """Yield one problem for each swarm, not for each manager.
 
     None if its locked managers can be unlocked, which may restore the majority.
@@ -155,7 +155,7 @@ def _leaderless_swarm(hosts: Sequence[ReportedHost], locked: Sequence[str], work
     return HostProblem(QUORUM_LOST, hosts[0].name, reason, f"{unlock}{START_MANAGERS}, then run again. {RECOVER}")
 
 
-def _own_problems(cluster: Cluster) -> Iterator[HostProblem]:
+def _own_problems(cluster: ReportedCluster) -> Iterator[HostProblem]:
     """Yield the problems that the Engines of the hosts report, without those that other functions here report or that the role fixes."""
     unlocking = unlockable(cluster)
     for host in cluster.hosts:
@@ -173,7 +173,7 @@ def _own_problems(cluster: Cluster) -> Iterator[HostProblem]:
             yield own
 
 
-def _members_of_other_swarms(cluster: Cluster) -> Iterator[HostProblem]:
+def _members_of_other_swarms(cluster: ReportedCluster) -> Iterator[HostProblem]:
     """Yield the hosts in a swarm that are not in the list of nodes, or for which there is no such list."""
     live, swarm, ids = cluster.live_manager, cluster.swarm, cluster.ids
     # without a live manager, the managers of the same swarm have a problem of their own, which is the cause
@@ -224,7 +224,7 @@ def _node_and_managers(host: ReportedHost) -> str:
     return f"node {host.membership.node_id}, managers {managers}"
 
 
-def _hosts_with_same_id(cluster: Cluster) -> dict[str, list[ReportedHost]]:
+def _hosts_with_same_id(cluster: ReportedCluster) -> dict[str, list[ReportedHost]]:
     """Return the hosts by node ID, for IDs that more than one host has."""
     owners: dict[str, list[ReportedHost]] = {}
     for host in cluster.hosts:
@@ -239,7 +239,7 @@ def one_machine(names: Sequence[str], address: str) -> HostProblem:
     return HostProblem(CLONED_IDENTITY, ", ".join(names), reason, "Keep one of them in the inventory, or correct their ansible_host")
 
 
-def _cloned_hosts(cluster: Cluster) -> Iterator[HostProblem]:
+def _cloned_hosts(cluster: ReportedCluster) -> Iterator[HostProblem]:
     for node_id, hosts in _hosts_with_same_id(cluster).items():
         # a copy can advertise the address of the original, but its interfaces do not have it
         address = hosts[0].membership.node_addr
@@ -257,7 +257,7 @@ def _cloned_hosts(cluster: Cluster) -> Iterator[HostProblem]:
         yield HostProblem(CLONED_IDENTITY, ", ".join(host.name for host in hosts), reason, fix)
 
 
-def _clock_difference(host: ReportedHost, cluster: Cluster) -> float:
+def _clock_difference(host: ReportedHost, cluster: ReportedCluster) -> float:
     """Return how many seconds the clock of a host is ahead of the reference."""
     reference = cluster.reference
     if host.clock_offset is None or reference is None or reference.clock_offset is None:
@@ -265,7 +265,7 @@ def _clock_difference(host: ReportedHost, cluster: Cluster) -> float:
     return host.clock_offset - reference.clock_offset
 
 
-def _wrong_clocks(cluster: Cluster) -> Iterator[HostProblem]:
+def _wrong_clocks(cluster: ReportedCluster) -> Iterator[HostProblem]:
     reference = cluster.reference
     for host in cluster.hosts:
         difference = _clock_difference(host, cluster)
@@ -289,7 +289,7 @@ def _duration(seconds: float) -> str:
     return f"{seconds:.0f} s"
 
 
-def _duplicate_nodes(cluster: Cluster, demoted: Collection[str]) -> Iterator[HostProblem]:
+def _duplicate_nodes(cluster: ReportedCluster, demoted: Collection[str]) -> Iterator[HostProblem]:
     """Yield the old nodes of hosts that left without being removed, and join or have joined again."""
     hosts = {host.membership.node_id: host.name for host in cluster.hosts if host.member}
     hostnames = {node["id"]: str(node["hostname"]) for node in cluster.nodes}
@@ -311,10 +311,10 @@ def _duplicate_nodes(cluster: Cluster, demoted: Collection[str]) -> Iterator[Hos
         yield HostProblem(DOWN_DUPLICATE, name, reason, removal_advice(old), warning=True)
 
 
-def read_cluster(hosts: Sequence[Mapping[str, Any]], manager: str, unlock_key: bool = False) -> Cluster:
+def read_cluster(hosts: Sequence[Mapping[str, Any]], manager: str, unlock_key: bool = False) -> ReportedCluster:
     """Return the hosts with the nodes that their live `manager` lists. Raises KeyError if a value is missing."""
     nodes = next((tuple(host["info"]["nodes"]) for host in hosts if host["name"] == manager), ())
-    return Cluster(tuple(map(read_host, hosts)), manager, nodes, unlock_key)
+    return ReportedCluster(tuple(map(read_host, hosts)), manager, nodes, unlock_key)
 
 
 def compare_states(

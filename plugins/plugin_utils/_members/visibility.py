@@ -16,7 +16,7 @@ from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.values import host_part
 from ...module_utils._cluster.membership.addresses import is_address
 from .._results.common import LIVE_MANAGER_INFO
-from .reported import Cluster, ReportedHost, read_host
+from .reported import ReportedCluster, ReportedHost, read_host
 from .states import IN_ANOTHER_SWARM, MANAGERS_UNREACHABLE, hosts_of_other_swarms
 
 MAX_NAMES = 10
@@ -210,7 +210,7 @@ def missing(view: View) -> dict[str, list[str]]:
     - `nodes`: every node that is up is in the run.
     - `networks`: new swarm-wide networks can be compared with the addresses and routes of every node.
     """
-    cluster = Cluster(view.hosts, view.live[0] if view.live else "", view.nodes, False, view.addresses)
+    cluster = ReportedCluster(view.hosts, view.live[0] if view.live else "", view.nodes, False, view.addresses)
     found = [finding for finding in hosts_of_other_swarms(cluster) if finding.host in view.run]
     return {
         "swarm": _no_managers_group(view) + [str(finding) for finding in found if finding.state == IN_ANOTHER_SWARM],

@@ -16,7 +16,7 @@ _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]"
 """An error of a task can have such characters, and parsers refuse the whole file then."""
 
 
-class Case(NamedTuple):
+class JUnitCase(NamedTuple):
     """One test. Its `outcome` is "failure", "error", "skipped", or empty if it has passed. The first line is the message."""
 
     group: str
@@ -25,12 +25,14 @@ class Case(NamedTuple):
     lines: Sequence[str] = ()
 
 
-def verify_cases(report: Document, untested: Iterable[str]) -> list[Case]:
+def verify_cases(report: Document, untested: Iterable[str]) -> list[JUnitCase]:
     """Return one case for each test and subject. Tasks and addresses are not part of a name, so CI systems can compare two runs."""
     groups: dict[tuple[str, str], list[Document]] = {}
     for result in report["results"]:
         groups.setdefault((result["test"], result["subject"] or "all"), []).append(result)
-    cases = [Case(NODES, f"{host} is tested", "error", ["The host is unreachable, or an earlier task failed on it."]) for host in untested]
+    cases = [
+        JUnitCase(NODES, f"{host} is tested", "error", ["The host is unreachable, or an earlier task failed on it."]) for host in untested
+    ]
     for (test, subject), results in groups.items():
         failed = [result for result in results if not result["ok"]]
         skipped = results if all(result["skipped"] for result in results) else []
@@ -41,7 +43,7 @@ def verify_cases(report: Document, untested: Iterable[str]) -> list[Case]:
             outcome = "skipped"
         else:
             outcome = ""
-        cases.append(Case(test, subject, outcome, lines))
+        cases.append(JUnitCase(test, subject, outcome, lines))
     return cases
 
 
@@ -54,7 +56,7 @@ def doctor_junit(findings: Sequence[Document], hosts: Iterable[str], notes: Iter
     """Return a failed case for each finding, a skipped one for what was not checked, and a passed one for each other host and the swarm."""
     parts = (("found", "seen"), ("expected", "expected"), ("cause", "cause"), ("impact", "impact"), ("fix", "fix"))
     cases = [
-        Case(
+        JUnitCase(
             finding["host"] or "swarm",
             f"{finding['id']} {finding['subject']}",
             "failure",
@@ -63,12 +65,14 @@ def doctor_junit(findings: Sequence[Document], hosts: Iterable[str], notes: Iter
         for finding in findings
     ]
     affected = {case.group for case in cases}
-    cases += [Case(name, f"{name} has no problem") for name in ("swarm", *hosts) if name not in affected]
-    cases += [Case(note["host"] or "swarm", note["subject"], "skipped", [note["text"]]) for note in notes if note["kind"] == "not_checked"]
+    cases += [JUnitCase(name, f"{name} has no problem") for name in ("swarm", *hosts) if name not in affected]
+    cases += [
+        JUnitCase(note["host"] or "swarm", note["subject"], "skipped", [note["text"]]) for note in notes if note["kind"] == "not_checked"
+    ]
     return _suite("doctor", cases)
 
 
-def _suite(name: str, cases: Sequence[Case]) -> str:
+def _suite(name: str, cases: Sequence[JUnitCase]) -> str:
     outcomes = [case.outcome for case in cases]
     counts = {"tests": len(cases), "failures": outcomes.count("failure"), "errors": outcomes.count("error")}
     root = ET.Element("testsuites", {key: str(count) for key, count in counts.items()})

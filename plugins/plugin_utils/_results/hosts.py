@@ -72,7 +72,7 @@ class MemberStates(Registered, total=False):
 CLUSTER_STATES = Result("cluster_states", MemberStates)
 
 
-class Cluster(Registered, total=False):
+class ClusterResult(Registered, total=False):
     """What the module cluster has done, and the next `tasks`."""
 
     membership: Json
@@ -82,7 +82,7 @@ class Cluster(Registered, total=False):
     """The hosts that join, each with its role."""
 
 
-CLUSTER_RESULT = Result("cluster_result", Cluster)
+CLUSTER_RESULT = Result("cluster_result", ClusterResult)
 
 
 class DockerProcess(Registered, total=False):

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from ...module_utils._cluster.membership.ports import GOSSIP_PORT, MANAGEMENT_PORT
 from ...module_utils._networks.connectivity.attempts import ICMP, TCP, UDP, Attempt
-from ...module_utils._networks.connectivity.model import CLOSED_PORTS, INTERNAL, Cluster
+from ...module_utils._networks.connectivity.model import CLOSED_PORTS, INTERNAL, ProbedCluster
 from .between_containers import answers, label, one_of_each_kind
 from .members import GATEWAY, Host, Workload
 from .traffic_tests import Control, TrafficTest
@@ -24,7 +24,7 @@ LIMIT = 20
 class Border:
     """The tests of one cluster. Each node is tested from the next one, and from the `outsiders`."""
 
-    def __init__(self, cluster: Cluster, hosts: Sequence[Host], outsiders: Sequence[str]) -> None:
+    def __init__(self, cluster: ProbedCluster, hosts: Sequence[Host], outsiders: Sequence[str]) -> None:
         self._hosts = hosts
         self._outsiders = outsiders
         self._data_path_port = cluster.data_path_port

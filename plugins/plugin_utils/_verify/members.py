@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ...module_utils._base.core.docker_names import balancer_name
 from ...module_utils._base.core.table import Document
-from ...module_utils._networks.connectivity.model import Cluster
+from ...module_utils._networks.connectivity.model import ProbedCluster
 from ...module_utils._networks.definitions.model import SHORT_ID
 
 GATEWAY, DEFAULT_BRIDGE = "docker_gwbridge", "bridge"
@@ -74,7 +74,7 @@ class Host:
 class Workloads:
     """Finds the members on each host of one cluster."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: ProbedCluster) -> None:
         self._tasks = {task.container_id: task for task in cluster.tasks}
         self._services = {service.name: service for service in cluster.services}
         self._overlays = {network.name: network for network in cluster.overlays if not network.ingress}

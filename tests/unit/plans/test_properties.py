@@ -35,7 +35,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress
 )
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.network_replacement.plan import plan_networks
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.model import SWARM, check_swarm, read_swarm
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import Cluster, RequestedCluster, plan_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import LocalNode, RequestedCluster, plan_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.model import RequestedServices, Services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.planner.plan import plan_services
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.secret_rotation.plan import (
@@ -246,7 +246,7 @@ def test_a_second_plan_for_the_swarm_has_no_steps(flat: dict[str, Any], addresse
     engine = FakeEngine()
     engine.do(_init())
     member = Membership("active", "n1", "10.0.0.11", "c1", True, managers=(("n1", "10.0.0.11:2377"),))
-    found = Cluster(member, read_swarm(engine.get("/swarm")), INTERFACES) if is_member else Cluster(Membership(), None, INTERFACES)
+    found = LocalNode(member, read_swarm(engine.get("/swarm")), INTERFACES) if is_member else LocalNode(Membership(), None, INTERFACES)
     requested = RequestedCluster(values, addresses, signing_ca_key="the key of signing_ca_cert")
     plan = plan_cluster(requested, found)
     if plan.problems:

@@ -31,7 +31,7 @@ RANGES = {"uidrange": "FRA_UID_RANGE", "sport": "FRA_SPORT_RANGE", "dport": "FRA
 UNSET = (None, 0xFFFFFFFF, -1)
 
 
-class Rule(NamedTuple):
+class PolicyRule(NamedTuple):
     """`table` is empty if the rule looks up none. `text` has its selectors and its action as `ip rule` shows them."""
 
     priority: int
@@ -78,13 +78,13 @@ def described(route: Route, names: Mapping[int, str]) -> str:
     return " ".join((KINDS.get(route.kind, ""), subnet, *words)).strip()
 
 
-def rules(family: int = socket.AF_INET) -> list[Rule]:
+def rules(family: int = socket.AF_INET) -> list[PolicyRule]:
     """Return the rules in order."""
     with _kernel() as kernel:
         return _rules(kernel, family)
 
 
-def _rules(kernel: Any, family: int) -> list[Rule]:
+def _rules(kernel: Any, family: int) -> list[PolicyRule]:
     """Return a family's rules; none without policy routing."""
     from pyroute2 import NetlinkError
 
@@ -94,7 +94,7 @@ def _rules(kernel: Any, family: int) -> list[Rule]:
         return []
 
 
-def _rule(rule: Any) -> Rule:
+def _rule(rule: Any) -> PolicyRule:
     def subnet(name: str, length: str) -> str:
         address = rule.get_attr(name)
         host_length = 128 if address and ":" in address else 32
@@ -121,7 +121,7 @@ def _rule(rule: Any) -> Rule:
     selectors = {name: str(value) for name, value in parts.items() if value}
     action = ACTIONS.get(rule["action"], "")
     words = [*(f"{name} {value}" for name, value in selectors.items()), action]
-    return Rule(rule.get_attr("FRA_PRIORITY") or 0, table, " ".join(words).strip(), selectors, action)
+    return PolicyRule(rule.get_attr("FRA_PRIORITY") or 0, table, " ".join(words).strip(), selectors, action)
 
 
 def _range(numbers: str | None) -> str:

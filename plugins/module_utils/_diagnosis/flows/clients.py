@@ -18,7 +18,7 @@ from ..._firewall.rules.model import Published
 from ..._firewall.ruleset.matches import Values, inside
 from ..._firewall.ruleset.model import DENIED, Ruleset
 from .model import LISTED, NODE, OUTSIDE, POSSIBLE, Flow
-from .routes import MAIN, Route, Routing
+from .routes import MAIN, Routing, TableEntry
 
 SOMEWHERE = ("192.0.2.1", "11.0.0.1")
 """Addresses behind the default route, to which nothing is sent. Lists of bogons have the first one (RFC 5737)."""
@@ -97,10 +97,10 @@ class Clients:
             return min(specific, key=lambda route: route.table != MAIN).interface
         return next(iter(self.uplinks), "")
 
-    def _usable(self, address: str) -> list[Route]:
+    def _usable(self, address: str) -> list[TableEntry]:
         return self._in_use(self._routing.covering(address))
 
-    def _in_use(self, candidates: Iterable[Route]) -> list[Route]:
+    def _in_use(self, candidates: Iterable[TableEntry]) -> list[TableEntry]:
         tables = {MAIN, *(rule.table for rule in self._routing.rules)}
         routes = (route for route in candidates if route.table in tables and not route.kind)
         return [route for route in routes if not self._routing.is_dead_end(route.interface)]

@@ -16,7 +16,7 @@ from ..._base.core.table import Document
 from ..._base.kernel import netlink, routes, routing
 from ..._firewall.ruleset.packet import Packet
 from ..._hosts.settings.read import read_parameter
-from .routes import Route, Routing, RoutingRule
+from .routes import Routing, RoutingRule, TableEntry
 
 NUMBERS = {"tcp": socket.IPPROTO_TCP, "udp": socket.IPPROTO_UDP}
 ANY_SOURCE = "0.0.0.0"
@@ -29,7 +29,7 @@ def read_routing(networks: Mapping[str, str], containers: Sequence[str] = (), is
     indexes = {name: link["index"] for name, link in links.items()}
     names = {index: name for name, index in indexes.items()}
 
-    def ask(packet: Packet) -> Route | None:
+    def ask(packet: Packet) -> TableEntry | None:
         sender = (packet.source, packet.source_port or 0)
         receiver = (packet.destination, packet.port or 0)
         incoming = indexes.get(packet.incoming or "", 0)
@@ -67,8 +67,8 @@ def _is_ipv4(text: str) -> bool:
     return True
 
 
-def _route(route: routes.Route, names: Mapping[int, str]) -> Route:
-    return Route(
+def _route(route: routes.Route, names: Mapping[int, str]) -> TableEntry:
+    return TableEntry(
         text=routing.described(route, names),
         subnet=route.subnet,
         table=routes.table_name(route.table),

@@ -15,7 +15,7 @@ from ..._base.core.bridge_subnets import GWBRIDGE
 from ..._firewall.ruleset.matches import inside
 from .follow import Stop
 from .model import NOT_FORWARDED, REVERSE_PATH, Fix
-from .routes import MAIN, STRICT, Route, Routing
+from .routes import MAIN, STRICT, Routing, TableEntry
 
 MARK_BITS, FIRST_MARK = 0x0F000000, 0x01000000
 """Docker's IPsec, Tailscale, wg-quick and Kubernetes use lower bits."""
@@ -71,7 +71,7 @@ def _fix(stop: Stop, routing: Routing) -> Fix:
     return Fix(advice, list(_way_back(stop, routing)))
 
 
-def _is_taken(route: Route, routing: Routing) -> bool:
+def _is_taken(route: TableEntry, routing: Routing) -> bool:
     """Return whether Docker cannot have added a route to one of its interfaces: it has none to a port, and no default route."""
     if not routing.is_dead_end(route.interface):
         return False
@@ -90,7 +90,7 @@ def _to_bridge(stop: Stop, routing: Routing) -> Fix:
     return Fix(f"Route the subnet of {stop.expected} by the main table. {_to_keep(route, routing)}", [command])
 
 
-def _overlap(stop: Stop, route: Route, routing: Routing) -> Fix:
+def _overlap(stop: Stop, route: TableEntry, routing: Routing) -> Fix:
     bridge = route.interface
     network = routing.networks.get(bridge)
     is_empty = all(link["master"] != routing.links[bridge]["index"] for link in routing.links.values())
@@ -109,7 +109,7 @@ def _overlap(stop: Stop, route: Route, routing: Routing) -> Fix:
     return Fix(advice)
 
 
-def _past_bridge(stop: Stop, route: Route, outward: Route, routing: Routing) -> Iterator[str]:
+def _past_bridge(stop: Stop, route: TableEntry, outward: TableEntry, routing: Routing) -> Iterator[str]:
     """Send all packets of other containers for the subnet of a bridge outward. The host must still reach new containers on it."""
     packet = stop.packet
     if not packet.incoming:
@@ -152,7 +152,7 @@ def _way_back(stop: Stop, routing: Routing) -> Iterator[str]:
         yield _line(f"sysctl -w {_parameter(interface, 'rp_filter')}=2")
 
 
-def _to_keep(route: Route | None, routing: Routing) -> str:
+def _to_keep(route: TableEntry | None, routing: Routing) -> str:
     if not route or not routing.is_tunnel(route.interface):
         return AT_BOOT
     if routing.links[route.interface]["kind"] == "wireguard":
@@ -169,11 +169,11 @@ def _parameter(interface: str, name: str, family: int = 4) -> str:
     return f"net.ipv{family}.conf.{interface.replace('.', '/')}.{name}"
 
 
-def _next_hop(route: Route) -> str:
+def _next_hop(route: TableEntry) -> str:
     return f"via {route.gateway} dev {route.interface} onlink" if route.gateway else f"dev {route.interface}"
 
 
-def _deletion(route: Route) -> str:
+def _deletion(route: TableEntry) -> str:
     return _line(f"ip route del {route.text}")
 
 

@@ -24,7 +24,7 @@ STRICT = 1
 _FIELDS = {"from": "source", "not from": "source", "to": "destination", "sport": "source_port", "dport": "port"}
 
 
-class Route(NamedTuple):
+class TableEntry(NamedTuple):
     """An entry of a table. `kind` is "" for unicast."""
 
     text: str
@@ -79,7 +79,7 @@ def _match(name: str, value: str) -> Match | None:
 class Choice(NamedTuple):
     """A route with the rule that selects its table. Without a route, the rule rejects the packet, or nothing matches."""
 
-    route: Route | None = None
+    route: TableEntry | None = None
     rule: RoutingRule | None = None
 
     def __str__(self) -> str:
@@ -95,11 +95,11 @@ class Routing:
     """`ask` returns the route of the kernel for a packet, and `setting` a parameter of an interface."""
 
     links: Mapping[str, Document]
-    routes: Sequence[Route]
+    routes: Sequence[TableEntry]
     rules: Sequence[RoutingRule]
     networks: Mapping[str, str]
     """The networks of Docker by their bridge."""
-    ask: Callable[[Packet], Route | None]
+    ask: Callable[[Packet], TableEntry | None]
     setting: Callable[[str, str], int]
     containers: Sequence[str] = ()
     """The addresses of the containers of the host."""
@@ -139,17 +139,17 @@ class Routing:
                     return name, own
         return "", ""
 
-    def covering(self, address: str) -> list[Route]:
+    def covering(self, address: str) -> list[TableEntry]:
         """Return the routes of all tables that match an address, from the best."""
         if address not in self._covering:
             matching = (route for route in self.routes if inside(address, route.subnet))
             self._covering[address] = sorted(matching, key=lambda route: (-route.length, route.metric))
         return self._covering[address]
 
-    def best(self, table: str, address: str) -> Route | None:
+    def best(self, table: str, address: str) -> TableEntry | None:
         return next((route for route in self.covering(address) if route.table == table), None)
 
-    def explain(self, packet: Packet, chosen: Route | None) -> Choice:
+    def explain(self, packet: Packet, chosen: TableEntry | None) -> Choice:
         """Return the rule for the route that the kernel has `chosen`, or else what the tables have for the packet."""
         rules = [rule for rule in self.rules if rule.selects(packet)]
         if chosen:
@@ -164,5 +164,5 @@ class Routing:
         return Choice(self.best("local", packet.destination) or self.best(MAIN, packet.destination))
 
     @cached_property
-    def _covering(self) -> dict[str, list[Route]]:
+    def _covering(self) -> dict[str, list[TableEntry]]:
         return {}

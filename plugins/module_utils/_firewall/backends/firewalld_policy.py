@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
 from ..._base.core.errors import CommandFailed
-from ..rules.model import Desired, Entry, Opening, Rule, port_range
+from ..rules.model import Desired, Entry, Opening, PeerRule, port_range
 
 POLICY = "meshwork-swarm"
 SETS = {4: "meshwork-swarm-4", 6: "meshwork-swarm-6"}
@@ -59,7 +59,7 @@ def render_policy(desired: Desired, family: int) -> tuple[Entry, ...]:
     return sort_entries(entries)
 
 
-def allow_peers(rule: Rule, family: int, side: str, address: str = "") -> Entry:
+def allow_peers(rule: PeerRule, family: int, side: str, address: str = "") -> Entry:
     """Return the rich rule that accepts packets whose "source" or "destination" is a peer, or only the one with this `address`."""
     peers = f'address="{address}"' if address else f'ipset="{SETS[family]}"'
     return _read_rich(f'rule priority="{ALLOW_PRIORITY}" family="{FAMILY[family]}" {side} {peers} {_element(rule)} accept')
@@ -70,7 +70,7 @@ def sort_entries(entries: Sequence[Entry]) -> tuple[Entry, ...]:
     return tuple(sorted(entries, key=lambda entry: (f'priority="{ALLOW_PRIORITY}"' not in entry.text, entry.text)))
 
 
-def _element(rule: Rule) -> str:
+def _element(rule: PeerRule) -> str:
     if rule.port is None:
         return f'protocol value="{rule.protocol}"'
     return f'port port="{rule.port}" protocol="{rule.protocol}"'

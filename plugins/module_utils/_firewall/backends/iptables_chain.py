@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ..rules.model import PEERS, REPLIES, Desired, Entry, Opening, Published, Rule, in_order, port_range, range_text
+from ..rules.model import PEERS, REPLIES, Desired, Entry, Opening, PeerRule, Published, in_order, port_range, range_text
 from ..ruleset.iptables import split_table
 from ..ruleset.packet import BARE_PROTOCOLS
 
@@ -122,13 +122,13 @@ def render_chain(desired: Desired, family: int) -> tuple[Entry, ...]:
     return (*loopback, *allow, *block)
 
 
-def _to_port(rule: Rule) -> str:
+def _to_port(rule: PeerRule) -> str:
     if rule.port is None:
         return f"-p {rule.protocol}"
     return f"-p {rule.protocol} -m {rule.protocol} --dport {rule.port}"
 
 
-def _allow(rule: Rule, family: int) -> Entry:
+def _allow(rule: PeerRule, family: int) -> Entry:
     match = _to_port(rule)
     if rule.ipsec:
         match += " -m policy --dir in --pol ipsec"

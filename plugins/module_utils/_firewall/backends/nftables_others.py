@@ -18,8 +18,7 @@ from typing import NamedTuple, Optional
 from ..._base.core.commands import Command
 from ..rules.model import Layer
 from ..ruleset.nftables import can_block
-from ..ruleset.nftables_parse import ADDRESS, Ruleset, Table
-from ..ruleset.nftables_parse import Rule as Found
+from ..ruleset.nftables_parse import ADDRESS, NftablesRule, Ruleset, Table
 from .iptables_chain import MARK
 from .nftables_table import KEY, KIND, NAME, SETS, read_members
 
@@ -117,7 +116,7 @@ def read_other_tables(ruleset: Ruleset) -> tuple[dict[TableKey, OtherTable], dic
     return found, jumps
 
 
-def _is_jump(rule: Found) -> bool:
+def _is_jump(rule: NftablesRule) -> bool:
     expressions = [expression for expression in rule.expr if isinstance(expression, dict)]
     return any(expression.get(word, {}).get("target") in TARGETS.values() for expression in expressions for word in ("jump", "goto"))
 

@@ -14,10 +14,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 
-from ..rules.model import PEERS, REPLIES, Desired, Entry, Layer, Opening, Published, Rule, in_order, port_range, range_text
+from ..rules.model import PEERS, REPLIES, Desired, Entry, Layer, Opening, PeerRule, Published, in_order, port_range, range_text
 from ..rules.plan import join_words
-from ..ruleset.nftables_parse import NamedSet, Ruleset, Table, format_addresses, in_braces, subnet_ranges, to_subnets
-from ..ruleset.nftables_parse import Rule as Found
+from ..ruleset.nftables_parse import NamedSet, NftablesRule, Ruleset, Table, format_addresses, in_braces, subnet_ranges, to_subnets
 from .iptables_chain import MARK
 
 NAME = "meshwork_swarm"
@@ -81,11 +80,11 @@ def render_outgoing(desired: Desired, family: int) -> tuple[Entry, ...] | None:
     return tuple(read_entry(_entry(f"{DESTINATION[family]} {match} accept", rule.purpose, "", "").text) for rule, match in matches) or None
 
 
-def _to_port(rule: Rule) -> str:
+def _to_port(rule: PeerRule) -> str:
     return f"meta l4proto {rule.protocol}" if rule.port is None else f"{rule.protocol} dport {rule.port}"
 
 
-def _allow(rule: Rule, family: int) -> Entry:
+def _allow(rule: PeerRule, family: int) -> Entry:
     match = _to_port(rule)
     if rule.ipsec:
         match = f"meta secpath exists {match}"
@@ -187,7 +186,7 @@ def _based(table: Table, name: str) -> bool:
     return name in table.chains and table.chains[name].base == BASE[name]
 
 
-def _entries(rules: Sequence[Found], family: int) -> tuple[Entry, ...]:
+def _entries(rules: Sequence[NftablesRule], family: int) -> tuple[Entry, ...]:
     texts = (rule.text for rule in rules)
     return tuple(read_entry(text) for text in texts if _family_of(text) == family)
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ..._base.core.plan import Plan, Problem
 from ..._cluster.membership.ports import MANAGEMENT_PORT
-from ..rules.model import DATA_PATH, VRRP, Rule, parse_published, swarm_rules
+from ..rules.model import DATA_PATH, VRRP, PeerRule, parse_published, swarm_rules
 from ..rules.plan import Observed, current_published, join_words, last_options
 from ..ruleset.model import Ruleset
 from ..ruleset.packet import Packet
@@ -57,7 +57,7 @@ class Remaining:
 
 
 class _Blocked(NamedTuple):
-    rule: Rule
+    rule: PeerRule
     packet: Packet
     block: Block
 
@@ -105,7 +105,7 @@ def _opened_limits(found: Observed, published: Collection[tuple[int, str]]) -> I
         yield f"port {limit.subject} opens, so any client can reach {service}"
 
 
-def _needed_rules(options: Mapping[str, Any], member: SwarmStatus, outgoing: bool = False) -> list[Rule]:
+def _needed_rules(options: Mapping[str, Any], member: SwarmStatus, outgoing: bool = False) -> list[PeerRule]:
     is_manager = member.is_manager if member.nodes else options["role"] == "manager"
     # a worker lists only the networks that it uses now
     is_encrypted = member.has_encrypted or (options["encrypted"] and not member.is_manager)
@@ -114,17 +114,17 @@ def _needed_rules(options: Mapping[str, Any], member: SwarmStatus, outgoing: boo
     return [*rules, VRRP] if options["vrrp"] else rules
 
 
-def _packet(rule: Rule, way: Way) -> Packet:
+def _packet(rule: PeerRule, way: Way) -> Packet:
     return Packet(rule.protocol, rule.port or 0, way.source, way.destination, way.interface or None, source_port=None)
 
 
-def sent_packet(rule: Rule, way: Way) -> Packet:
+def sent_packet(rule: PeerRule, way: Way) -> Packet:
     """Return the packet of a rule that this host sends to a peer."""
     packet = Packet(rule.protocol, rule.port or 0, way.destination, way.source, outgoing=way.interface or None, source_port=None)
     return replace(packet, to_host=False, from_host=True, sent_by_program=rule.purpose not in DATA_PATH)
 
 
-def _opened_ports(rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:
+def _opened_ports(rules: Sequence[PeerRule], remaining: Remaining) -> Iterator[str]:
     way = next((way._replace(source=STRANGER) for way in remaining.ways if way.family == 4), Way(STRANGER))
     ruleset = remaining.rulesets.get(4, NO_RULES)
     opened = [rule.subject for rule in rules if rule.port and not stays_blocked(ruleset, _packet(rule, way))]
@@ -132,7 +132,7 @@ def _opened_ports(rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:
         yield f"hosts outside of the swarm can reach {join_words(opened)}"
 
 
-def _unread(backend: str, rules: Sequence[Rule], remaining: Remaining) -> Iterator[str]:
+def _unread(backend: str, rules: Sequence[PeerRule], remaining: Remaining) -> Iterator[str]:
     subjects = join_words([rule.subject for rule in rules])
     for family, reason in remaining.unread.items():
         sources = [way.source for way in remaining.ways if way.family == family]
@@ -140,7 +140,7 @@ def _unread(backend: str, rules: Sequence[Rule], remaining: Remaining) -> Iterat
             yield f"Make sure that {backend} allows {subjects} from {join_words(sources)}. The run cannot check it: {reason}."
 
 
-def _blocked(rule: Rule, remaining: Remaining, packet_of: Callable[[Rule, Way], Packet]) -> list[_Blocked]:
+def _blocked(rule: PeerRule, remaining: Remaining, packet_of: Callable[[PeerRule, Way], Packet]) -> list[_Blocked]:
     """Return the packets of a rule that lose their way. A block stays certain only if the swarm certainly sends the packet."""
     member = remaining.member
     # Docker does not report which address another node has for its data path

@@ -55,7 +55,7 @@ ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
 
 
 @dataclass(frozen=True)
-class Rule:
+class PeerRule:
     """Peers can reach this port or protocol.
 
     `port` is None for a protocol without ports. With `ipsec`, the rule matches only packets that IPsec has authenticated.
@@ -98,8 +98,8 @@ class Opening(NamedTuple):
         return Entry(text, "allow", f"{self.subject} to {self.address or PEERS}{interface}", opening=self)
 
 
-MANAGEMENT = Rule("management", "tcp", MANAGEMENT_PORT, "cluster management, on managers")
-VRRP = Rule("floating", "vrrp", None, "floating addresses (keepalived)")
+MANAGEMENT = PeerRule("management", "tcp", MANAGEMENT_PORT, "cluster management, on managers")
+VRRP = PeerRule("floating", "vrrp", None, "floating addresses (keepalived)")
 
 
 @dataclass(frozen=True)
@@ -206,7 +206,7 @@ class Desired:
 
     present: bool
     peers: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
-    rules: tuple[Rule, ...] = ()
+    rules: tuple[PeerRule, ...] = ()
     restricted: tuple[tuple[str, int], ...] = ()
     persistent: bool = True
     published: tuple[Published, ...] = ()
@@ -217,13 +217,13 @@ class Desired:
     """What the outgoing rules allow. Without them, each port opens towards all peers."""
 
     @property
-    def sent(self) -> tuple[Rule, ...]:
+    def sent(self) -> tuple[PeerRule, ...]:
         """What this host sends to its peers. A worker connects to the managers, too."""
         rules = [rule for rule in self.rules if not rule.ipsec and rule != MANAGEMENT]
         is_node = any(rule.port for rule in rules)
         return (MANAGEMENT, *rules) if is_node else tuple(rules)
 
-    def opened(self, family: int) -> list[tuple[Rule, Opening]]:
+    def opened(self, family: int) -> list[tuple[PeerRule, Opening]]:
         """Return the outgoing rules of an address family. The data path has the most packets, so it comes first."""
         if self.openings is None:
             return [(rule, Opening(rule.subject)) for rule in self.sent]
@@ -232,7 +232,7 @@ class Desired:
         return [(rule, opening) for rule in rules for opening in own if opening.subject == rule.subject]
 
     @property
-    def answered(self) -> tuple[Rule, ...]:
+    def answered(self) -> tuple[PeerRule, ...]:
         """The ports from which this host replies to its peers."""
         return tuple(rule for rule in self.rules if rule.protocol == "tcp")
 
@@ -375,7 +375,7 @@ def _number(text: str) -> tuple[int, str]:
         return -1, text
 
 
-def swarm_rules(manager: bool, data_path_port: int, encrypted: bool) -> tuple[Rule, ...]:
+def swarm_rules(manager: bool, data_path_port: int, encrypted: bool) -> tuple[PeerRule, ...]:
     """Return the ports that the other hosts must reach on this host (docs.docker.com, "Open protocols and ports between the hosts").
 
     Nodes connect to 2377/tcp only on managers. Encrypted overlay networks send ESP in transport mode. The decrypted packet passes the
@@ -385,13 +385,13 @@ def swarm_rules(manager: bool, data_path_port: int, encrypted: bool) -> tuple[Ru
     if manager:
         rules.append(MANAGEMENT)
     rules += [
-        Rule("gossip-tcp", "tcp", GOSSIP_PORT, "communication between nodes"),
-        Rule("gossip-udp", "udp", GOSSIP_PORT, "communication between nodes"),
+        PeerRule("gossip-tcp", "tcp", GOSSIP_PORT, "communication between nodes"),
+        PeerRule("gossip-udp", "udp", GOSSIP_PORT, "communication between nodes"),
     ]
     if encrypted:
         rules += [
-            Rule("encryption", "esp", None, "encrypted overlay networks"),
-            Rule("data-path-ipsec", "udp", data_path_port, "encrypted overlay networks, after decryption", ipsec=True),
+            PeerRule("encryption", "esp", None, "encrypted overlay networks"),
+            PeerRule("data-path-ipsec", "udp", data_path_port, "encrypted overlay networks, after decryption", ipsec=True),
         ]
-    rules.append(Rule("data-path", "udp", data_path_port, "overlay networks (VXLAN)"))
+    rules.append(PeerRule("data-path", "udp", data_path_port, "overlay networks (VXLAN)"))
     return tuple(rules)

@@ -24,7 +24,7 @@ INTERFACE_NAMES = ("iifname", "oifname")
 
 
 @dataclass(frozen=True)
-class Rule:
+class NftablesRule:
     """One rule. `expr` are its statements, as nft prints them."""
 
     handle: int
@@ -48,7 +48,7 @@ class Chain:
     table: str
     name: str
     base: tuple[str, str, int, str] | None = None
-    rules: tuple[Rule, ...] = ()
+    rules: tuple[NftablesRule, ...] = ()
 
     @property
     def of_iptables(self) -> bool:
@@ -97,7 +97,7 @@ Ruleset = Mapping[tuple[str, str], Table]
 def read_ruleset(text: str) -> dict[tuple[str, str], Table]:
     """Parse the tables from the output of `nft -j list ruleset` or `nft -j list chains`. Raises CommandFailed if it is not valid."""
     tables: dict[tuple[str, str], Table] = {}
-    rules: dict[tuple[str, str, str], list[Rule]] = {}
+    rules: dict[tuple[str, str, str], list[NftablesRule]] = {}
     try:
         for listed in json.loads(text)["nftables"]:
             ((kind, found),) = listed.items()
@@ -110,7 +110,7 @@ def read_ruleset(text: str) -> dict[tuple[str, str], Table]:
             elif kind == "chain":
                 table.chains[found["name"]] = Chain(family, name, found["name"], _base(found))
             elif kind == "rule":
-                rule = Rule(found["handle"], found.get("comment", ""), tuple(found.get("expr", ())))
+                rule = NftablesRule(found["handle"], found.get("comment", ""), tuple(found.get("expr", ())))
                 rules.setdefault((family, name, found["chain"]), []).append(rule)
             elif kind in ("set", "map"):
                 table.sets[found["name"]] = NamedSet(_kind(found), tuple(found.get("elem", ())))

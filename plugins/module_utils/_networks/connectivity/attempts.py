@@ -61,7 +61,7 @@ def parse_attempts(text: str) -> list[Attempt]:
     return [attempt._replace(addresses=tuple(attempt.addresses)) for attempt in attempts]
 
 
-class Route(NamedTuple):
+class NextHop(NamedTuple):
     """`gateway` is empty for a destination on the link."""
 
     interface: str
@@ -71,10 +71,10 @@ class Route(NamedTuple):
 class Routing(NamedTuple):
     """The IPv4 routes of a namespace by their destination, and its interfaces as `netlink.links` returns them."""
 
-    routes: Sequence[tuple[str, Route]]
+    routes: Sequence[tuple[str, NextHop]]
     links: Mapping[str, Mapping[str, Any]]
 
-    def route(self, address: str) -> Route | None:
+    def route(self, address: str) -> NextHop | None:
         """Return the route with the longest prefix."""
         target = ipaddress.ip_address(address)
         networks = [(ipaddress.ip_network(destination), route) for destination, route in self.routes]

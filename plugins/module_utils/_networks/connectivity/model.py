@@ -108,7 +108,7 @@ class Task:
 
 
 @dataclass(frozen=True)
-class Cluster:
+class ProbedCluster:
     """The state of the cluster when cluster_info read it. `manager_id` is the node on which it ran."""
 
     manager_id: str
@@ -159,7 +159,7 @@ def _select(found: Any, names: Sequence[str]) -> Any:
     return [_select(entry, names) for entry in found]
 
 
-def parse(facts: Mapping[str, Any]) -> Cluster:
+def parse(facts: Mapping[str, Any]) -> ProbedCluster:
     """Return the cluster from the return value of cluster_info. Raises SwarmError if a part is missing."""
     missing = [part for part in REQUIRED if not isinstance(facts.get(part), (list, Mapping))]
     if missing:
@@ -167,7 +167,7 @@ def parse(facts: Mapping[str, Any]) -> Cluster:
         raise SwarmError(f"facts: {', '.join(missing)} missing. Use the return value of cluster_info with `gather: {gather}`.")
     tasks = [_task(task) for task in facts["tasks"] if task.get("state", "running") == "running"]
     tasks.sort(key=lambda task: (task.service, task.slot, task.id))
-    return Cluster(
+    return ProbedCluster(
         manager_id=_text(facts["membership"], "node_id"),
         data_path_port=int((facts.get("swarm") or {}).get("data_path_port") or 4789),
         nodes=tuple(map(_node, facts["nodes"])),

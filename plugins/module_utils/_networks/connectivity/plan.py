@@ -22,9 +22,9 @@ from .model import (
     ROUTING_MESH,
     TASKS,
     VIP,
-    Cluster,
     Network,
     Port,
+    ProbedCluster,
     ProbedNode,
     Result,
     Service,
@@ -146,7 +146,11 @@ class ProbePlan:
 
 
 def plan_probes(
-    cluster: Cluster, here: ProbedNode, tcp_ports: Mapping[str, Sequence[int]], limited_ports: Sequence[int] = (), own_ipv4: str = LOOPBACK
+    cluster: ProbedCluster,
+    here: ProbedNode,
+    tcp_ports: Mapping[str, Sequence[int]],
+    limited_ports: Sequence[int] = (),
+    own_ipv4: str = LOOPBACK,
 ) -> ProbePlan:
     """Return the probes of the node `here`. `tcp_ports` has additional ports of services, which they do not publish.
 
@@ -190,7 +194,7 @@ def reachable(node: ProbedNode) -> bool:
     return node.state == "ready" and not node.windows and node.address not in ("", "0.0.0.0", "::") and not node.address.startswith("127.")
 
 
-def _sources(cluster: Cluster, here: ProbedNode) -> dict[str, tuple[Source, Task]]:
+def _sources(cluster: ProbedCluster, here: ProbedNode) -> dict[str, tuple[Source, Task]]:
     """Return one local task for each overlay network. A task on few networks is best, since fewer answers are correct for it."""
     overlays = {network.name for network in cluster.overlays if not network.ingress}
     local = [task for task in cluster.tasks if task.node_id == here.id and task.container_id]
@@ -202,7 +206,7 @@ def _sources(cluster: Cluster, here: ProbedNode) -> dict[str, tuple[Source, Task
     return chosen
 
 
-def _dns(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]]) -> list[DnsProbe]:
+def _dns(cluster: ProbedCluster, sources: Mapping[str, tuple[Source, Task]]) -> list[DnsProbe]:
     known = _dns_records(cluster)
     probes: dict[tuple[Source, str], DnsProbe] = {}
     for network, (source, task) in sources.items():
@@ -213,7 +217,7 @@ def _dns(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]]) -> list[D
     return list(probes.values())
 
 
-def _dns_records(cluster: Cluster) -> dict[tuple[str, str], set[str]]:
+def _dns_records(cluster: ProbedCluster) -> dict[tuple[str, str], set[str]]:
     """Return the addresses of each (network, name). Services without a running task have no names."""
     records: dict[tuple[str, str], set[str]] = {}
     for service in cluster.services:
@@ -230,7 +234,7 @@ def _dns_records(cluster: Cluster) -> dict[tuple[str, str], set[str]]:
     return records
 
 
-def _vips(cluster: Cluster, sources: Mapping[str, tuple[Source, Task]], tcp_ports: Mapping[str, Sequence[int]]) -> list[VipProbe]:
+def _vips(cluster: ProbedCluster, sources: Mapping[str, tuple[Source, Task]], tcp_ports: Mapping[str, Sequence[int]]) -> list[VipProbe]:
     ids = {network.name: network.id for network in cluster.networks}
     # there, Docker can give a service a VIP that the load balancer of a node does not answer for
     several_subnets = {network.name for network in cluster.networks if len(network.vnis) > 1}
@@ -258,7 +262,7 @@ def known_tcp_ports(service: Service, tcp_ports: Mapping[str, Sequence[int]]) ->
     return sorted(published | {int(port) for port in tcp_ports.get(service.name, ())})
 
 
-def _published_ports(cluster: Cluster) -> list[PortProbe]:
+def _published_ports(cluster: ProbedCluster) -> list[PortProbe]:
     """Return the published TCP ports of all nodes. A port in host mode must be closed on nodes without a task of its service."""
     probes: dict[tuple[str, int], PortProbe] = {}
     tested = [(service, port) for service in cluster.services for port in service.ports if _is_tested(cluster, service, port)]
@@ -274,7 +278,7 @@ def _published_ports(cluster: Cluster) -> list[PortProbe]:
     return list(probes.values())
 
 
-def _is_tested(cluster: Cluster, service: Service, port: Port) -> bool:
+def _is_tested(cluster: ProbedCluster, service: Service, port: Port) -> bool:
     return port.protocol == "tcp" and port.published > 0 and not port.untested and bool(cluster.tasks_of(service.name))
 
 
@@ -293,7 +297,7 @@ def _ports_from(here: ProbedNode, probes: Sequence[PortProbe], limited_ports: Se
     return [*share(own, LIMIT, turn), *share(others, max(LIMIT - len(own), LIMIT // 2), turn)]
 
 
-def _pings(cluster: Cluster, here: ProbedNode, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:
+def _pings(cluster: ProbedCluster, here: ProbedNode, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:
     """Return one probe for each network and each other node with a task on it."""
     probes = []
     left_out = {here.id, *(node.id for node in cluster.nodes if node.windows)}
@@ -314,7 +318,7 @@ def _pings(cluster: Cluster, here: ProbedNode, sources: Mapping[str, tuple[Sourc
     return probes
 
 
-def _encryption(cluster: Cluster, pings: Sequence[PingProbe]) -> list[EncryptionCheck]:
+def _encryption(cluster: ProbedCluster, pings: Sequence[PingProbe]) -> list[EncryptionCheck]:
     checks = []
     for network in cluster.overlays:
         peers = tuple((ping.to, ping.address) for ping in pings if ping.network == network.name)
@@ -323,7 +327,7 @@ def _encryption(cluster: Cluster, pings: Sequence[PingProbe]) -> list[Encryption
     return checks
 
 
-def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int]]) -> list[Result]:
+def _known(cluster: ProbedCluster, hostname: str, tcp_ports: Mapping[str, Sequence[int]]) -> list[Result]:
     """Return the results that need no traffic. Only the manager on which cluster_info ran reports them."""
     results = [_node_result(node, hostname) for node in cluster.nodes]
     results += [skip(NODES, node.hostname, hostname, WINDOWS_REASON) for node in cluster.nodes if node.windows]
@@ -339,7 +343,7 @@ def _known(cluster: Cluster, hostname: str, tcp_ports: Mapping[str, Sequence[int
     return results
 
 
-def _skipped_encryption(cluster: Cluster, hostname: str) -> list[Result]:
+def _skipped_encryption(cluster: ProbedCluster, hostname: str) -> list[Result]:
     """Return the nodes that get no encrypted traffic, so that nothing shows if ESP reaches them."""
     encrypted = [network for network in cluster.overlays if network.encrypted]
     ready = {node.id: node.hostname for node in cluster.nodes if node.state == "ready" and not node.windows}

@@ -35,7 +35,7 @@ from ..._hosts.settings.read import read_parameter
 from ..definitions.read_overlays import read_vteps
 from .attempts import parse_attempts
 from .encryption import CapturedPackets, Peer, encryption_results, loss
-from .model import ENCRYPTION, INGRESS, NODES, PING, ROUTING_MESH, Cluster, Result, parse
+from .model import ENCRYPTION, INGRESS, NODES, PING, ROUTING_MESH, ProbedCluster, Result, parse
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, mesh_address, plan_probes
 from .read_capture import Capture, decrypts_before_captures
 from .send_attempts import send_attempts
@@ -235,7 +235,7 @@ def probe_node(engine: Engine, params: Mapping[str, Any]) -> dict[str, Any]:
     return {"node": shown, "results": results, "_outcomes": outcomes}
 
 
-def _with_inventory_names(cluster: Cluster) -> Cluster:
+def _with_inventory_names(cluster: ProbedCluster) -> ProbedCluster:
     """Return the cluster with the names of the inventory in place of the hostnames, which only messages use.
 
     Stale nodes are marked first, since that needs the hostnames.
@@ -260,7 +260,7 @@ def _unprotected(hostname: str) -> list[Result]:
     return [Result(ENCRYPTION, name, hostname, hostname, is_limit, detail, skipped=is_limit) for name, detail in details.items()]
 
 
-def _ingress_sandbox(engine: Engine, plan: ProbePlan, cluster: Cluster, firewall_backend: str) -> list[Result]:
+def _ingress_sandbox(engine: Engine, plan: ProbePlan, cluster: ProbedCluster, firewall_backend: str) -> list[Result]:
     """Return a failure if the ingress sandbox of this node does not work. With the firewall backend nftables, Docker does not use IPVS."""
     if not any(network.ingress for network in cluster.overlays):
         return []

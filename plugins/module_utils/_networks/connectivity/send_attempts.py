@@ -22,7 +22,7 @@ from ..._base.engine.client import Engine
 from ..._base.kernel import netlink
 from ..._base.kernel.namespaces import Namespace, docker_namespace
 from . import dns
-from .attempts import ICMP, NAME, TCP, Attempt, Outcome, Route, Routing, hop_limit, upstream_servers
+from .attempts import ICMP, NAME, TCP, Attempt, NextHop, Outcome, Routing, hop_limit, upstream_servers
 from .send_loop import Exchange, Listener, RequestLoop
 from .send_requests import Datagram, DnsQuery, Ping
 from .send_tcp import DEADLINE, TcpConnection
@@ -52,7 +52,7 @@ class _Origin:
         for interface, destination, gateway, _flags, _references, _use, _metric, mask, *_rest in rows:
             # a blackhole route has no interface
             if interface in links:
-                route = Route(interface, _ipv4(gateway) if int(gateway, 16) else "")
+                route = NextHop(interface, _ipv4(gateway) if int(gateway, 16) else "")
                 routes.append((f"{_ipv4(destination)}/{_ipv4(mask)}", route))
         return Routing(routes, links)
 

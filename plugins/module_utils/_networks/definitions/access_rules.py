@@ -16,7 +16,7 @@ from .access import ACCESS, TEAM_LABEL
 
 
 @dataclass(frozen=True)
-class Rule:
+class AccessRule:
     """The only teams and stacks that may use a network."""
 
     teams: tuple[str, ...]
@@ -43,7 +43,7 @@ def labeled_user(where: str, networks: Iterable[str], labels: Mapping[str, str])
     return User(where, tuple(networks), labels.get(TEAM_LABEL, ""), labels.get(STACK_LABEL, ""))
 
 
-def network_rules(networks: Iterable[Mapping[str, Any]]) -> dict[str, Rule]:
+def network_rules(networks: Iterable[Mapping[str, Any]]) -> dict[str, AccessRule]:
     """Return the rules in the entries of networks, by name. A network without any list has no rule. An empty list allows nothing."""
     rules = {}
     for network in networks:
@@ -51,11 +51,11 @@ def network_rules(networks: Iterable[Mapping[str, Any]]) -> dict[str, Rule]:
             continue
         teams = network.get("allowed_teams") or ()
         stacks = network.get("allowed_stacks") or ()
-        rules[str(network["name"])] = Rule(tuple(map(str, teams)), tuple(map(str, stacks)))
+        rules[str(network["name"])] = AccessRule(tuple(map(str, teams)), tuple(map(str, stacks)))
     return rules
 
 
-def refused(rules: Mapping[str, Rule], users: Iterable[User]) -> Iterator[tuple[User, str, Problem]]:
+def refused(rules: Mapping[str, AccessRule], users: Iterable[User]) -> Iterator[tuple[User, str, Problem]]:
     """Yield each user on a network that does not allow it, with the name of this network and the problem."""
     for user in users:
         for network in dict.fromkeys(user.networks):
@@ -64,7 +64,7 @@ def refused(rules: Mapping[str, Rule], users: Iterable[User]) -> Iterator[tuple[
                 yield user, network, _problem(user, network, rule)
 
 
-def _problem(user: User, network: str, rule: Rule) -> Problem:
+def _problem(user: User, network: str, rule: AccessRule) -> Problem:
     owners = []
     fixes = []
     if user.team:

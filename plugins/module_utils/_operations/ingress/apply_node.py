@@ -29,7 +29,7 @@ from ..._networks.definitions.read import inspect_object
 from ..._networks.definitions.read_overlays import read_endpoints
 from . import node
 from .names import CHAIN, COMMENT, NAME, TABLE
-from .node import NodeBypass, Route
+from .node import BypassRoute, NodeBypass
 
 CONNECT_SECONDS = 2.0
 TCP_SECONDS, UDP_SECONDS = 30.0, 2.0
@@ -46,7 +46,7 @@ class BypassWork(Reconciliation[NodeBypass]):
         self._warn = module.warn
         self.deadline = float(module.params["wait_timeout"])
         self._present = module.params["state"] == "present"
-        routes = [Route(**route) for route in module.params["routes"]]
+        routes = [BypassRoute(**route) for route in module.params["routes"]]
         self._routes = [route for route in routes if route.vip or not self._present]
 
     def read(self) -> NodeBypass:
@@ -144,7 +144,7 @@ class BypassWork(Reconciliation[NodeBypass]):
         if self._host.has("nft") and self._host.run(Command(("nft", "list", "table", "ip", TABLE))).status == 0:
             self._host.output(Command(("nft", "delete", "table", "ip", TABLE)))
 
-    def _reaches(self, route: Route, namespace: str) -> bool:
+    def _reaches(self, route: BypassRoute, namespace: str) -> bool:
         """Return whether the container reaches all tasks of a service.
 
         A node that joins a network learns its tasks from the gossip, and the other nodes learn its load balancer.

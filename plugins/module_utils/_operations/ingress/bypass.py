@@ -34,7 +34,7 @@ from ..._services.spec.suspended_ports import mesh_ports
 from ..._services.spec.writes import ServiceWrite, write_service
 from .model import Ingress
 from .names import LABEL, NAME
-from .node import Route
+from .node import BypassRoute
 from .plan import desired_tasks, retry_step, update_impact
 
 PREPARE, REPLACE, FINISH, WHOLE = "prepare", "replace", "finish", "whole"
@@ -305,7 +305,7 @@ def _wait(condition: str, awaits: str, updated: Sequence[Item] = ()) -> Step:
     return Step("wait", "bypass", f"wait until {condition}", Wait(condition), awaits=awaits, parts=parts, stopping=stopping)
 
 
-def _routes(service: Item, current: Ingress) -> Iterator[Route]:
+def _routes(service: Item, current: Ingress) -> Iterator[BypassRoute]:
     network = _network_of(service, current)
     endpoint = service.document.get("Endpoint") or {}
     vips = []
@@ -322,4 +322,4 @@ def _routes(service: Item, current: Ingress) -> Iterator[Route]:
         name = network.name
         vip = vips[0].partition("/")[0]
     for (published, protocol), target in sorted(ports.items()):
-        yield Route(service.name, protocol, published, target, name, vip, tasks, (published, protocol) in fixed)
+        yield BypassRoute(service.name, protocol, published, target, name, vip, tasks, (published, protocol) in fixed)

@@ -30,7 +30,7 @@ IMPORT, FORWARD, RELEASE = "import", "forward", "release"
 
 
 @dataclass(frozen=True)
-class Route:
+class BypassRoute:
     """A published port, and the `vip` of its service on a `network`. Both are empty if the bypass cannot reach the service.
 
     `tasks` is the number of running tasks. A port that is not `fixed` was chosen by Docker, and can change.
@@ -62,7 +62,7 @@ class NodeBypass:
     nftables: bool = False
 
 
-def plan_start(routes: Sequence[Route], found: NodeBypass) -> Plan[NodeBypass]:
+def plan_start(routes: Sequence[BypassRoute], found: NodeBypass) -> Plan[NodeBypass]:
     """Plan the start of the bypass. The ports move to the container in the last step, so a failure leaves them on the routing mesh."""
     if found.nftables:
         fix = "Set `ingress_bypass: false` to replace the ingress network with a gap"
@@ -128,13 +128,13 @@ def idle_container(image: str, network: str, folders: Sequence[str], seconds: in
     return {"Image": image, **command, "HostConfig": host}
 
 
-def _comment(routes: Sequence[Route], found: NodeBypass) -> str:
+def _comment(routes: Sequence[BypassRoute], found: NodeBypass) -> str:
     """Return a comment that shows for which routes and which namespace the rules were written. Those of the host are the last ones."""
     written = [found.started, [(route.protocol, route.published, route.vip, route.target) for route in routes]]
     return f"{COMMENT} {hashlib.sha256(repr(written).encode()).hexdigest()[:12]}"
 
 
-def container_rules(routes: Sequence[Route], address: str, interface: str) -> str:
+def container_rules(routes: Sequence[BypassRoute], address: str, interface: str) -> str:
     """Return the rules in the namespace of the container. It must not be a router between its networks.
 
     In an update of a single task, a node can learn of the stop before the start, and its load balancer refuses connections for a moment.
@@ -157,7 +157,7 @@ def container_rules(routes: Sequence[Route], address: str, interface: str) -> st
     )
 
 
-def host_rules(routes: Sequence[Route], found: NodeBypass, address: str) -> str:
+def host_rules(routes: Sequence[BypassRoute], found: NodeBypass, address: str) -> str:
     """Return the changes that send the ports to the container. Rules of users in DOCKER-USER come first, as for the routing mesh."""
     comment = f'-m comment --comment "{_comment(routes, found)}"'
     others = [line for line in found.filter.splitlines() if line.startswith("-A FORWARD ") and COMMENT not in line]
@@ -186,7 +186,7 @@ def overtakes_chain(engine_version: str) -> bool:
     return includes(CLOSES_OTHER_PORTS, EngineVersion.parse(engine_version))
 
 
-def early_table(routes: Sequence[Route], address: str) -> str:
+def early_table(routes: Sequence[BypassRoute], address: str) -> str:
     """Return the input of nft that sends the ports to the container. Its priority is before that of iptables, and the first NAT counts."""
     lines = [f"add table ip {TABLE}", f"delete table ip {TABLE}", f"add table ip {TABLE}"]
     for hook in ("prerouting", "output"):
@@ -216,7 +216,7 @@ def _deletions(table: str) -> list[str]:
     return ["-D" + line[2:] for line in own if not line.startswith(f"-A {CHAIN} ")]
 
 
-def _port(route: Route) -> str:
+def _port(route: BypassRoute) -> str:
     return f"-p {route.protocol} -m {route.protocol} --dport {route.published}"
 
 

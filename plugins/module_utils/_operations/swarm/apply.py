@@ -39,12 +39,12 @@ from ..._hosts.daemon.data_folder import stranded_problem
 from ..._hosts.daemon.read_data_folder import stranded_folder
 from . import apply_detach, root_ca
 from .model import SWARM, check_swarm, read_swarm
-from .plan import ROTATIONS, Cluster, RequestedCluster, new_key_warnings, plan_cluster
+from .plan import ROTATIONS, LocalNode, RequestedCluster, new_key_warnings, plan_cluster
 from .recovery import Detach
 from .root_ca import check_key
 
 
-class ClusterWork(Reconciliation[Cluster]):
+class ClusterWork(Reconciliation[LocalNode]):
     """Manages the swarm as the options request it."""
 
     def __init__(self, module: Any) -> None:
@@ -73,10 +73,10 @@ class ClusterWork(Reconciliation[Cluster]):
         self.deadline = float(params["wait_timeout"])
         self._params = params
         self._detached: apply_detach.Detached | None = None
-        self._initial: Cluster | None = None
+        self._initial: LocalNode | None = None
         self._reverted = False
 
-    def read(self) -> Cluster:
+    def read(self) -> LocalNode:
         membership = own_membership(self.engine)
         swarm = read_swarm(self.engine.get("/swarm")) if membership.live_manager else None
         own_interfaces = interfaces() if any(vars(self.requested.addresses).values()) else {}
@@ -89,7 +89,7 @@ class ClusterWork(Reconciliation[Cluster]):
         local = LocalAddresses()
         if membership.state == "inactive":
             local = read_local_addresses(self.engine, Context.of(self._params).bridges, self._params["docker_host"])
-        return Cluster(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded, local)
+        return LocalNode(membership, swarm, own_interfaces, gossip_port_free, nodes, on_disk, left, held, stranded, local)
 
     def _stranded(self) -> Problem | None:
         """Return a problem if this host is in no swarm only because its Engine uses another data folder."""
@@ -97,7 +97,7 @@ class ClusterWork(Reconciliation[Cluster]):
         stranded = stranded_folder(Host(), used)
         return stranded_problem("swarm", used, stranded) if stranded else None
 
-    def plan(self, found: Cluster) -> Plan[Cluster]:
+    def plan(self, found: LocalNode) -> Plan[LocalNode]:
         self._initial = self._initial or found
         plan = plan_cluster(self.requested, found)
         return replace(plan, warnings=(*plan.warnings, *new_key_warnings(found.swarm, plan.after.swarm, self.requested.rotate)))
@@ -139,22 +139,22 @@ class ClusterWork(Reconciliation[Cluster]):
         """After a failed recovery, return the previous membership in place of the planned one."""
         return self.results(self._initial) if self._reverted and self._initial else {}
 
-    def settled(self, awaited: str, found: Cluster) -> bool:
+    def settled(self, awaited: str, found: LocalNode) -> bool:
         return found.gossip_port_free
 
-    def pending(self, found: Cluster) -> Sequence[str]:
+    def pending(self, found: LocalNode) -> Sequence[str]:
         if not found.membership.live_manager or found.swarm is None:
             return (f"this host is not a live manager yet (state {found.membership.state})",)
         return root_ca.pending_nodes(found.swarm, found.nodes, also_down=self.rotated) if self.manages_root else ()
 
-    def show(self, state: Cluster) -> Mapping[str, Any]:
+    def show(self, state: LocalNode) -> Mapping[str, Any]:
         return {"swarm": show(SWARM, state.swarm.values)} if state.swarm else {}
 
-    def results(self, state: Cluster) -> Mapping[str, Any]:
+    def results(self, state: LocalNode) -> Mapping[str, Any]:
         swarm: dict[str, Any] = show(SWARM, state.swarm.values) if state.swarm else {}
         return {"cluster": swarm, "membership": show_membership(state.membership)}
 
-    def final_results(self, found: Cluster) -> Mapping[str, Any]:
+    def final_results(self, found: LocalNode) -> Mapping[str, Any]:
         return self.results(found)
 
 

@@ -48,7 +48,7 @@ SAVE_UNLOCK_KEY = (
 
 
 @dataclass(frozen=True)
-class Cluster:
+class LocalNode:
     """What the module cluster reads. `swarm` is set on a live manager. `interfaces`, `nodes` and `on_disk` are read only if required.
 
     `left_state` is the folder with the state of an interrupted recovery. `held` and `local` are only read outside a swarm.
@@ -84,7 +84,7 @@ class RequestedCluster:
     restart_docker: bool = True
 
 
-def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
+def plan_cluster(requested: RequestedCluster, found: LocalNode) -> Plan[LocalNode]:
     """Return the plan to create a swarm if this host is in none, and otherwise to change the settings that differ."""
     membership = found.membership
     if requested.force_new_cluster:
@@ -96,7 +96,7 @@ def plan_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
     return _update(requested, found, found.swarm)
 
 
-def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
+def _init(requested: RequestedCluster, found: LocalNode) -> Plan[LocalNode]:
     restart, problems = plan_restart(found.held, "swarm", requested.restart_docker)
     problems += address_problems(requested.addresses, found.interfaces, found.membership.engine_version, "swarm")
     problems += left_state_problems(found.left_state, "swarm")
@@ -119,7 +119,7 @@ def _init(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
     at = f" at {requested.addresses.advertise_addr}" if requested.addresses.advertise_addr else ""
     step = Step("init", "swarm", f"create a swarm on this host{at}", Call("POST", "/swarm/init", body=body))
     defaults = {row.option: row.absent for row in SWARM}
-    after = Cluster(
+    after = LocalNode(
         replace(
             found.membership, state="active", control=True, node_addr=resolved(requested.addresses.advertise_addr or "", found.interfaces)
         ),
@@ -139,7 +139,7 @@ def _shared_pools(pools: Sequence[str], host: LocalAddresses) -> str:
     return ". ".join((*overlaps, effect, fix)) if overlaps else ""
 
 
-def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Cluster]:
+def _force_new_cluster(requested: RequestedCluster, found: LocalNode) -> Plan[LocalNode]:
     """Plan a new cluster from the state of this host. The settings are part of this state, and are not compared in the same run."""
     steps, problems = plan_new_cluster(
         requested.addresses, found.membership, found.interfaces, found.on_disk, has_key=bool(requested.unlock_key)
@@ -151,7 +151,7 @@ def _force_new_cluster(requested: RequestedCluster, found: Cluster) -> Plan[Clus
     return with_first_bridge(Plan(found, replace(found, membership=only_manager), steps, problems), found.local)
 
 
-def _update(requested: RequestedCluster, found: Cluster, swarm: Item) -> Plan[Cluster]:
+def _update(requested: RequestedCluster, found: LocalNode, swarm: Item) -> Plan[LocalNode]:
     rotating = root_ca.rotates_to_requested(requested.values, swarm)
     changes = tuple(
         change for change in differences(SWARM, requested.values, swarm.values) if not (rotating and change.option == root_ca.OPTION)

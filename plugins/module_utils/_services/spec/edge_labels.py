@@ -88,7 +88,7 @@ BY_NAME: Mapping[str, Label] = {label.name: label for label in LABELS}
 
 
 @dataclass(frozen=True)
-class Route:
+class EdgeRoute:
     """A route from the labels of a service. `name` is empty if the labels have no route name. `port` 0 means the only published port."""
 
     service: str
@@ -123,7 +123,7 @@ class Route:
         return f"service {self.service}" + (f", route {self.name}" if self.name else "")
 
 
-def read_routes(service: str, labels: Mapping[str, str]) -> list[Route]:
+def read_routes(service: str, labels: Mapping[str, str]) -> list[EdgeRoute]:
     """Return the routes in the labels of a service, in the order of their names.
 
     PREFIX + "host" belongs to the route without a name, PREFIX + "NAME.host" to the route NAME.
@@ -148,8 +148,8 @@ def _read(where: str, key: str, text: str) -> tuple[str, dict[str, Any]]:
         raise InvalidOption(where, BY_NAME[name].expected, str(error)) from error
 
 
-def _route(service: str, name: str, found: Mapping[str, Any]) -> Route:
-    route = Route(
+def _route(service: str, name: str, found: Mapping[str, Any]) -> EdgeRoute:
+    route = EdgeRoute(
         service=service,
         name=name,
         mode=found.get("mode", HTTP),

@@ -113,7 +113,7 @@ def check_membership(cluster: Cluster, isolated: bool = False) -> Iterator[Case]
     known = {node["id"] for node in cluster.nodes}
     # managers refuse the connection of a removed node, which then looks like one that joins
     rejected = {member.name: member for member in members if known and member.membership.node_id and member.membership.node_id not in known}
-    compared = reported.Cluster(tuple(members), cluster.live, cluster.nodes)
+    compared = reported.ReportedCluster(tuple(members), cluster.live, cluster.nodes)
     with_old_vote = set(old_managers(compared).values())
     translated = {host.name for host in behind_nat(cluster)}
     for found in compare_hosts.findings(compared):

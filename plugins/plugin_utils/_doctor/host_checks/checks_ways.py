@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from ....module_utils._base.core.table import Document
 from ....module_utils._diagnosis.evidence.cluster import Cluster, HostState, addresses_of
-from ....module_utils._diagnosis.flows.routes import MAIN, Route
+from ....module_utils._diagnosis.flows.routes import MAIN, TableEntry
 from ..findings.cases import NETWORK, UNDERLAY, Case
 from ..findings.model import Arguments, Finding, listed, observed, run_on
 from ..findings.repairs import repair, text
@@ -48,7 +48,7 @@ def _contains(subnet: str, address: str) -> bool:
     return bool(subnet) and ipaddress.ip_address(address) in ipaddress.ip_network(subnet, strict=False)
 
 
-def bypass(route: Route, address: str) -> Arguments:
+def bypass(route: TableEntry, address: str) -> Arguments:
     """Return the command with which a route that rejects, or one in another table, no longer applies to an address."""
     if route.table != MAIN:
         # without a priority, the kernel puts a rule before those of all other programs
@@ -75,8 +75,8 @@ def check_ways(cluster: Cluster) -> Iterator[Case]:
             yield _case(cluster, host, fault, corrections)
 
 
-def _route(found: Document) -> Route | None:
-    return Route(**found["route"]) if found.get("route") else None
+def _route(found: Document) -> TableEntry | None:
+    return TableEntry(**found["route"]) if found.get("route") else None
 
 
 def _interface_with(host: HostState, address: str) -> str:
@@ -103,7 +103,7 @@ def _fault(host: HostState, other: HostState, own: str, address: str, found: Doc
     return None
 
 
-def _is_detour(host: HostState, own: str, address: str, route: Route) -> bool:
+def _is_detour(host: HostState, own: str, address: str, route: TableEntry) -> bool:
     """Return whether a route avoids the link that two nodes share, or another table leads away from the interface of the node."""
     is_elsewhere = route.interface != _interface_with(host, own)
     if _contains(subnet_of(host, own), address):
@@ -111,7 +111,7 @@ def _is_detour(host: HostState, own: str, address: str, route: Route) -> bool:
     return is_elsewhere and route.table != MAIN
 
 
-def _correction(host: HostState, own: str, address: str, route: Route | None) -> Arguments:
+def _correction(host: HostState, own: str, address: str, route: TableEntry | None) -> Arguments:
     """Return the command that leaves the way to other hosts than the nodes as it is. Empty if the right way is not known."""
     if route and (route.rejects or route.table != MAIN):
         return bypass(route, address)

@@ -14,7 +14,7 @@ from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
 from ....module_utils._diagnosis.evidence.cluster import DEFAULT_ROUTE, Cluster, HostState
 from ....module_utils._diagnosis.evidence.resolvers import Resolver, Server, read_resolver
-from ....module_utils._diagnosis.flows.routes import MAIN, Route
+from ....module_utils._diagnosis.flows.routes import MAIN, TableEntry
 from ..findings.model import Arguments, Command, listed, run_on, run_playbook
 from ..findings.restarts import without_setting
 from .checks_ways import PERMANENTLY, bypass
@@ -121,7 +121,7 @@ def _revivals(here: Resolvers, server: Server, everywhere: Sequence[Resolvers]) 
                 yield Remedy(cause, "Start the nameserver", (("systemctl", "enable", "--now", unit),))
     if address not in here.found["routes"]:
         return
-    route = Route(**here.found["routes"][address])
+    route = TableEntry(**here.found["routes"][address])
     cause, fix = f"the queries to {address} take the route `{route.text}`", f"Correct the route. {PERMANENTLY}"
     answers_others = any(address in other.working for other in everywhere) and address not in here.working
     if route.rejects or (route.table != MAIN and answers_others):

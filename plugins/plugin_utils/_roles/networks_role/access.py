@@ -11,7 +11,7 @@ from typing import Any
 from ....module_utils._base.core.errors import about, entry_at
 from ....module_utils._base.core.item import STACK_LABEL
 from ....module_utils._base.core.table import Json
-from ....module_utils._networks.definitions.access_rules import Rule, User, network_rules, refused
+from ....module_utils._networks.definitions.access_rules import AccessRule, User, network_rules, refused
 from ..._inventory.variables import locate
 from ..._model.run import Run
 from ..._stacks.request import load_stacks
@@ -19,12 +19,12 @@ from ..entries import present
 from .requested import requested_local
 
 
-def swarm_rules(run: Run) -> dict[str, Rule]:
+def swarm_rules(run: Run) -> dict[str, AccessRule]:
     """Return the rules of the networks of the swarm."""
     return network_rules(run.site[run.hosts.manager or run.host].networks_list)
 
 
-def host_rules(run: Run) -> dict[str, Rule]:
+def host_rules(run: Run) -> dict[str, AccessRule]:
     """Return the rules for the containers of a host: also those of its local networks."""
     return {**swarm_rules(run), **network_rules(requested_local(run.own))}
 
@@ -94,6 +94,6 @@ def _users(option: str, entries: Sequence[Json]) -> list[User]:
     return [_user(entry_at(option, index, entry["name"]), entry) for index, entry in enumerate(entries) if entry.get("state") != "absent"]
 
 
-def _problems(run: Run, rules: Mapping[str, Rule], users: Iterable[User], variable: str) -> list[str]:
+def _problems(run: Run, rules: Mapping[str, AccessRule], users: Iterable[User], variable: str) -> list[str]:
     lists = [run.own.raw.get(run.own.source(variable))]
     return [locate(str(problem), lists) for _user, _network, problem in refused(rules, users)]

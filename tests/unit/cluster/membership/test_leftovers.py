@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.membership
     RequestedMembership,
     plan_membership,
 )
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import Cluster, RequestedCluster, plan_cluster
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm.plan import LocalNode, RequestedCluster, plan_cluster
 from fakes.module import Runner
 
 
@@ -62,7 +62,7 @@ def test_a_manager_with_an_old_network_does_not_make_healthy_nodes_restart() -> 
 def plans(own: dict[str, Any]) -> list[Plan[Any]]:
     """The plans to join, to create a swarm, and to be in none."""
     host = HostMembership(Membership(), held=own)
-    created = plan_cluster(RequestedCluster({}), Cluster(Membership(), held=own))
+    created = plan_cluster(RequestedCluster({}), LocalNode(Membership(), held=own))
     return [plan_membership(JOIN, host), created, plan_membership(RequestedMembership("left"), host)]
 
 

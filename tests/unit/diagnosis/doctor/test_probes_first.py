@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence import read
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.cluster import read_cluster
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.read_namespaces import _balancer_rules
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.routes import Route
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.routes import TableEntry
 from ansible_collections.meshwork.swarm.plugins.module_utils._firewall.ruleset.iptables import from_iptables
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.checks import find_causes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._doctor.notes import find_notes
@@ -103,7 +103,7 @@ def behind_nat(hosts):
     hosts = json.loads(json.dumps(hosts).replace(ADDRESSES["node2"], PUBLIC))
     hosts["node2"].update(kernel=json.loads(own[0]), addresses=json.loads(own[1]))
     hosts["node2"]["host"].update(address_here=False, address_interface="")
-    route = Route("default via 10.97.0.1 dev eth0", "0.0.0.0/0", "main", "", "eth0", ["10.97.0.1"], 0, 3)._asdict()
+    route = TableEntry("default via 10.97.0.1 dev eth0", "0.0.0.0/0", "main", "", "eth0", ["10.97.0.1"], 0, 3)._asdict()
     for found in hosts["node2"]["reach"].values():
         found.update(source=ADDRESSES["node2"], route=route)
     return hosts

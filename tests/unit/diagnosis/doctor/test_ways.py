@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel import host_network, netlink
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.evidence.send_packets import _route
 from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.read_routes import read_routes_to
-from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.routes import Route
+from ansible_collections.meshwork.swarm.plugins.module_utils._diagnosis.flows.routes import TableEntry
 from fakes.evidence import Hosts, recorded
 
 from .findings import diagnose
@@ -51,7 +51,7 @@ def read() -> Hosts:
         if (found["source"], route.get("interface"), route.get("gateways")) != (OWN, "eth0", ("",)):
             found["7946/tcp"] = "timed out"
     for name in ("node1", "node3"):
-        hosts[name]["reach"][OWN]["route"] = Route("10.97.0.0/24 dev eth0", "10.97.0.0/24", "main", "", "eth0", [""], 0, 2)._asdict()
+        hosts[name]["reach"][OWN]["route"] = TableEntry("10.97.0.0/24 dev eth0", "10.97.0.0/24", "main", "", "eth0", [""], 0, 2)._asdict()
     return hosts
 
 

@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import dns
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity.attempts import (
     Attempt,
-    Route,
+    NextHop,
     Routing,
     hop_limit,
     parse_attempts,
@@ -300,7 +300,7 @@ def link(index: int, kind: str, own: str = "", master: int = 0) -> Json:
 
 
 HOST = Routing(
-    [("0.0.0.0/0", Route("br0", "10.0.0.254")), ("10.0.0.0/24", Route("br0", "")), ("172.19.0.0/16", Route("br-1", ""))],
+    [("0.0.0.0/0", NextHop("br0", "10.0.0.254")), ("10.0.0.0/24", NextHop("br0", "")), ("172.19.0.0/16", NextHop("br-1", ""))],
     {
         "br0": link(1, "bridge", "10.0.0.1/24"),
         "eth0": link(2, "", master=1),
@@ -322,7 +322,7 @@ HOST = Routing(
     ],
 )
 def test_a_packet_crosses_the_host_only_to_other_containers(target: str, kind: str, hops: int | None) -> None:
-    inside = Routing([("0.0.0.0/0", Route("eth1", "172.18.0.1")), ("172.18.0.0/16", Route("eth1", ""))], {"eth1": link(1, kind)})
+    inside = Routing([("0.0.0.0/0", NextHop("eth1", "172.18.0.1")), ("172.18.0.0/16", NextHop("eth1", ""))], {"eth1": link(1, kind)})
     assert hop_limit(target, inside, HOST) == hops
 
 

@@ -16,7 +16,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress import node
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.apply_node import attach
 from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.names import NAME
-from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.node import NodeBypass, Route
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.ingress.node import BypassRoute, NodeBypass
 from fakes.engine import FakeEngine
 from fakes.module import Runner
 from fakes.published import REQUESTED, is_interrupted, published, specs, subnets
@@ -86,10 +86,10 @@ def test_each_port_has_a_route_to_the_vip_on_an_attachable_network(run_module: R
     own = f"{NAME}-{service(engine, 'dns')['ID'][:12]}"
     assert (found["start"], temporary(engine)) == ([engine.node_id], [NAME, own])
     ids = {each["Name"]: each["Id"] for each in engine.managed().networks.values()}
-    routes = [Route(**each) for each in found["routes"]]
+    routes = [BypassRoute(**each) for each in found["routes"]]
     assert [replace(route, vip="") for route in routes] == [
-        Route("dns", "udp", 5353, 53, own, "", 1, True),
-        Route("web", "tcp", 8080, 80, "front", "", 2, True),
+        BypassRoute("dns", "udp", 5353, 53, own, "", 1, True),
+        BypassRoute("web", "tcp", 8080, 80, "front", "", 2, True),
     ]
     for route in routes:
         vips = {each["NetworkID"]: each["Addr"] for each in service(engine, route.service)["Endpoint"]["VirtualIPs"]}
@@ -172,7 +172,10 @@ def test_the_plan_gives_the_reason_and_the_length_of_each_gap(run_module: Runner
     assert "have no free subnet for the bypass" in warnings(run_module, engine, monkeypatch, requested=used)
 
 
-ROUTES = [Route("web", "tcp", 8080, 80, "front", "10.0.1.2", 2, True), Route("dns", "udp", 53, 5353, "front", "10.0.1.3", 1, True)]
+ROUTES = [
+    BypassRoute("web", "tcp", 8080, 80, "front", "10.0.1.2", 2, True),
+    BypassRoute("dns", "udp", 53, 5353, "front", "10.0.1.3", 1, True),
+]
 FILTER = "-A FORWARD -j USERS-OWN\n-A FORWARD -j DOCKER-USER\n-A FORWARD -j DOCKER-FORWARD\n"
 RUNNING = NodeBypass(True, "2026-12-26T10:00:00Z", frozenset({NAME, "front"}), filter=FILTER)
 
