@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Injects faults into a swarm on the lab, and checks that `doctor` names them and that its advice ends: ``make fault-matrix``.
 
-Usage: ``fault_matrix.py [--no-mend|--replay] [--minutes=N] [--record=NAME] [--share=K/N] [FAULT...]``, or
+Usage: ``fault_matrix.py [--no-mend|--replay] [--minutes=N] [--record=NAME] [FAULT...]``, or
 ``fault_matrix.py inject|undo FAULT``, with the names or IDs in tests/faults/faults.yml. ``F28+F49`` injects two faults at once.
-``--share`` takes each Nth fault, from the Kth on. Each run saves the evidence of its faults. ``--replay`` judges it again with the current
-checks, without a lab.
+Each run saves the evidence of its faults. ``--replay`` judges it again with the current checks, without a lab.
 
 Without a FAULT, all of them run. After ``--minutes``, no further fault begins, and the same command continues, as after an interruption.
 Runs on several labs at the same time share the faults. A change of the code starts the matrix again, unless ``--record`` names it. To
@@ -39,7 +38,7 @@ from fault_healing import heal_all
 from fault_record import Record, conclude, in_time, version
 from fault_rounds import CONTROLLER, NOT_HEALED, Rounds, Step, removals, steps_of
 from fault_swarm import EVIDENCE, PAUSE, RESULTS, Swarm
-from fault_table import CIRCLE, FAULTS, HEALED, HEALTHY, Fault, Finding, Outcome, judge, read_faults, select, totals
+from fault_table import CIRCLE, FAULTS, HEALED, HEALTHY, PAIRS, Fault, Finding, Outcome, judge, read_faults, select, totals
 from phases import CHECKOUT
 
 SETTLE, NAME_WITHIN, HEALTHY_FOR = 5.0, 75.0, 45.0
@@ -48,13 +47,6 @@ GONE_WITHIN = 45.0
 """Seconds after a fix in which the nodes learn of each other, and the tasks become stable."""
 SETTLED = "for node in node1 node2 node3; do on $node wait_for runs everywhere; done; on node1 wait_for settled"
 """For some seconds after a restart of Docker, the manager still lists the old tasks of that node as running."""
-PAIRS = (
-    "F04-esp-blocked+F49-ipvs-flushed",
-    "F07-card-with-smaller-mtu+F111-image-missing",
-    "F28-host-does-not-forward+F106-missing-neighbor",
-    "F102-docker-stopped+F29-ipvs-without-conntrack",
-)
-"""The faults that a complete run also injects at the same time."""
 
 
 def recover(swarm: Swarm) -> str:
@@ -215,19 +207,17 @@ def main(arguments: Sequence[str]) -> int:
     if words[:1] in (["inject"], ["undo"]):
         return max(Swarm().shell(getattr(fault, words[0]), "-e") for fault in select(faults, words[1:]))
     minutes = float(options.get("--minutes") or math.inf)
-    first, step = map(int, options.get("--share", "1/1").split("/"))
-    share = slice(first - 1, None, step)
     # selected faults run each time
-    name = options.get("--record") or (f"selected-{time.time_ns()}" if words or step > 1 else version())
+    name = options.get("--record") or (f"selected-{time.time_ns()}" if words else version())
     mode = "".join(option for option in ("--heal", "--no-mend") if option in options)
     record = Record(RESULTS.parent / "records" / f"{name}{mode}")
     if "--heal" in options:
-        return heal_all(select(faults, words or [name for name, fault in faults.items() if fault.area])[share], record, minutes, faults)
+        return heal_all(select(faults, words or [name for name, fault in faults.items() if fault.area]), record, minutes, faults)
     undo_interrupted(faults)
     engine = Swarm().engine()
     faults = {name: fault for name, fault in faults.items() if not fault.mixed and engine < fault.before_engine}
     selected = select(faults, words) if words else in_turns(select(faults, [*faults, *PAIRS]))
-    return run_all(selected[share], record, minutes, mend="--no-mend" not in options)
+    return run_all(selected, record, minutes, mend="--no-mend" not in options)
 
 
 if __name__ == "__main__":

@@ -18,6 +18,13 @@ FIRST_LINES = 10
 """The lines of the evidence in which the words of a fault count."""
 OF_HEALING = ("area", "mixed", "trace", "by_hand", "replaces", "keeps", "never_says")
 HEALED, CIRCLE, MAX_ROUNDS = "healed", "circle", 3
+PAIRS = (
+    "F04-esp-blocked+F49-ipvs-flushed",
+    "F07-card-with-smaller-mtu+F111-image-missing",
+    "F28-host-does-not-forward+F106-missing-neighbor",
+    "F102-docker-stopped+F29-ipvs-without-conntrack",
+)
+"""The faults that a complete run also injects at the same time."""
 Finding = Mapping[str, Any]
 
 

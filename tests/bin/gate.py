@@ -5,6 +5,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import xml.etree.ElementTree as ET
@@ -13,11 +14,12 @@ from pathlib import Path
 
 from parts import MAKE, Part, phase
 from passed_parts import LastRun, PassedParts, fingerprint, git
-from phases import Phase, Track, run
+from phases import CHECKOUT, Phase, Track, run
 
 PASSED, FAILED, DUE = "passed", "FAILED", "due"
 PACKAGED = "of Debian"
 PROGRESS_SECONDS = 300.0
+STORY_LOGS = CHECKOUT / ".build" / "stories"
 
 
 def engine_of(part: Part) -> str:
@@ -36,6 +38,18 @@ def flaws(results: Path) -> list[str]:
     tree = ET.parse(results)
     skipped = [f"a test was skipped: {skip.get('message')}" for skip in tree.iterfind(".//testcase/skipped")]
     return skipped + [str(repair.get("value")) for repair in tree.iterfind(".//property[@name='repair']")]
+
+
+def environment_of(lab: str) -> dict[str, str]:
+    """In a part that calls make, a LAB_NAME in MAKEFLAGS would win. make also exports each variable of its command line."""
+    return {name: value for name, value in os.environ.items() if name != "MAKEFLAGS"} | {"LAB_NAME": lab}
+
+
+def keep_logs(lab: str, target: Path) -> None:
+    """Copy the logs of Ansible, which the next part on this lab replaces."""
+    if (STORY_LOGS / lab).is_dir():
+        shutil.copytree(STORY_LOGS / lab, target, symlinks=True)
+        print(f"The logs of Ansible are in {target}.", flush=True)
 
 
 class Gate:
@@ -57,7 +71,7 @@ class Gate:
         print(f"Running {len(parts) if labs else 0} of {len(self._parts)} parts.", flush=True)
         queue = iter(parts)
         names = [f"{self._lab_name}-{number}" for number in range(1, labs + 1)]
-        tracks = [Track(self._phases(queue, name), {**os.environ, "LAB_NAME": name}) for name in names]
+        tracks = [Track(self._phases(queue, name), environment_of(name)) for name in names]
         for ended in run(sys.stdout, *tracks, keep_going=True, progress_every=PROGRESS_SECONDS):
             if ended.failed:
                 print(ended.failure("it failed"), flush=True)
@@ -86,13 +100,15 @@ class Gate:
 
     def _phases(self, queue: Iterator[Part], lab: str) -> Iterator[Phase]:
         """Yield the phases of one lab, each after the end of the one before."""
-        has_cluster = False
+        earlier: Part | None = None
         for part in queue:
-            if not (has_cluster and part.shares_cluster):
+            if not (earlier and part.can_follow(earlier)):
                 yield phase(f"remove-{lab}", *MAKE, "lab-down")
             running = part.phase()
-            results = running.log.with_suffix(".xml")
+            results, kept_logs = running.log.with_suffix(".xml"), running.log.with_suffix(".stories")
             results.unlink(missing_ok=True)
+            for logs in (STORY_LOGS / lab, kept_logs):
+                shutil.rmtree(logs, ignore_errors=True)
             files, commit = fingerprint(part.paths), git("describe", "--always", "--dirty", "--exclude=*").strip()
             yield running
             reasons = flaws(results)
@@ -100,5 +116,7 @@ class Gate:
                 print(f"{part.name}: {reason}", flush=True)
             passed = not (running.failed or reasons)
             self._record.record(part.name, LastRun(passed, files, engine_of(part), running.seconds, commit))
-            has_cluster = passed and part.shares_cluster
+            if not passed:
+                keep_logs(lab, kept_logs)
+            earlier = part if passed else None
         yield phase(f"remove-{lab}", *MAKE, "lab-down")

@@ -10,7 +10,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+import fault_choice
 import firewall_matrix
+from fault_table import FAULTS, Fault, read_faults
 from phases import CHECKOUT, Phase
 
 RESULTS = CHECKOUT / ".build" / "results"
@@ -19,8 +21,6 @@ PYTEST = str(Path(sys.executable).with_name("pytest"))
 MAKE = ("make", "--no-print-directory")
 BESIDE_A_LAB = 5
 """The niceness of the phases without a lab. They can use all cores later, but the lab takes one step after the other."""
-FAULT_SHARES, HEALING_SHARES = 10, 4
-"""The fault matrix runs in this many parts, so that each takes less than 30 minutes."""
 SOAK_SEEDS = (1, 2)
 """Two consecutive seeds cover all operations."""
 ONLY_BY_NAME = ("properties", "fuzz")
@@ -40,6 +40,12 @@ class Part:
     shares_cluster: bool = False
     has_packaged_engine: bool = False
     """Whether the part tests the Engine of a Debian package, and ignores LAB_ENGINE."""
+    injects_faults: bool = False
+    """Such a part leaves a cluster that works, but that has another service and a history. Only other faults can use it."""
+
+    def can_follow(self, earlier: Part) -> bool:
+        """Whether this part can use the lab of a part that has passed."""
+        return self.shares_cluster and earlier.shares_cluster and (self.injects_faults or not earlier.injects_faults)
 
     def phase(self) -> Phase:
         return phase(self.name, *self.command)
@@ -91,10 +97,9 @@ def of_release() -> list[Part]:
         Part("firewall-matrix", ("sh", "-c", matrix), firewall_matrix.FILES),
         _story(STORIES / "firewall" / "test_nftables.py"),
         *(Part(f"soak-{seed}", (*MAKE, "soak", f"SEED={seed}"), ["tests/soak"]) for seed in SOAK_SEEDS),
-        *_faults("faults", FAULT_SHARES),
-        *_faults("healing", HEALING_SHARES, "--heal"),
+        *_faults(),
     ]
-    return sorted([*scenarios, *stories, *others], key=lambda part: part.shares_cluster)
+    return sorted([*scenarios, *stories, *others], key=lambda part: (part.shares_cluster, part.injects_faults))
 
 
 def _story(path: Path) -> Part:
@@ -110,9 +115,12 @@ def _scenario(name: str) -> Part:
     return Part(f"molecule-{name}", (*MAKE, "molecule", f"SCENARIO={name}"), ["molecule", ".config/molecule"])
 
 
-def _faults(name: str, shares: int, *options: str) -> list[Part]:
-    parts = []
-    for share in range(1, shares + 1):
-        faults = " ".join((*options, f"--share={share}/{shares}"))
-        parts.append(Part(f"{name}-{share}", (*MAKE, "fault-matrix", f"FAULTS={faults}"), ["tests/faults", "tests/bin/fault_*.py"]))
+def _faults() -> list[Part]:
+    def command(chosen: Sequence[Fault], *options: str) -> tuple[str, ...]:
+        return (*MAKE, "fault-matrix", "FAULTS=" + " ".join((*options, *(fault.name for fault in chosen))))
+
+    faults, paths = read_faults((FAULTS / "faults.yml").read_text()), ["tests/faults", "tests/bin/fault_*.py"]
+    parts = [Part("healing", command(fault_choice.to_heal(faults), "--heal"), paths, injects_faults=True)]
+    for number, chosen in enumerate(fault_choice.in_parts(fault_choice.to_diagnose(faults)), 1):
+        parts.append(Part(f"faults-{number}", command(chosen), paths, shares_cluster=True, injects_faults=True))
     return parts

@@ -5,32 +5,71 @@
 
 import re
 import subprocess
+from dataclasses import replace
+from functools import cache
 
+import fault_choice
 import gate
 import parts
 import passed_parts
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals.changes import TESTED_CORE
+from fault_table import FAULTS, HEALTHY, Fault, read_faults, select
 from phases import CHECKOUT
 
 TARGETS = re.findall(r"^([\w-]+):.*## ", (CHECKOUT / "Makefile").read_text(), re.MULTILINE)
+ALL_FAULTS = read_faults((FAULTS / "faults.yml").read_text())
+release = cache(parts.of_release)
 
 
 def test_each_story_and_each_scenario_is_in_a_part():
-    paths = tuple(path for part in parts.of_release() for path in part.paths)
+    paths = tuple(path for part in release() for path in part.paths)
     files = [str(path.relative_to(CHECKOUT)) for path in parts.STORIES.rglob("test_*.py")]
     assert [file for file in files if not file.startswith(paths)] == []
-    words = {word for part in parts.of_release() for word in part.command}
+    words = {word for part in release() for word in part.command}
     assert {f"SCENARIO={path.name}" for path in CHECKOUT.glob("molecule/*") if (path / "molecule.yml").exists()} <= words
 
 
+def faults_of(kind):
+    """Return the faults that the commands of these parts select."""
+    commands = [part.command[-1] for part in release() if part.name.startswith(kind)]
+    return select(ALL_FAULTS, [word for command in commands for word in command.removeprefix("FAULTS=").split() if word != "--heal"])
+
+
+def findings_of(faults):
+    return [each.ids[0] for fault in faults for each in fault.parts or [fault] if HEALTHY not in each.ids]
+
+
+def test_each_finding_is_in_a_part_and_only_healing_repeats_one():
+    in_parts = [*set(findings_of(faults_of("healing"))), *findings_of(faults_of("faults"))]
+    assert sorted(in_parts) == sorted(set(findings_of(ALL_FAULTS.values())))
+
+
+def test_each_area_and_each_firewall_is_healed():
+    healed = [fault for fault in faults_of("healing") if HEALTHY not in fault.ids]
+    assert {fault.area for fault in healed} == {fault.area for fault in ALL_FAULTS.values()} - {""}
+    assert {"firewall-cmd", "ufw", "iptables"} <= {word for fault in healed for word in fault.inject.split()}
+
+
+def test_a_finding_gets_its_cheapest_fault():
+    fast = Fault("F999-fast", ("F999",), "on node2 ip link set eth0 down", "true")
+    slow = [replace(fast, name=f"F999-{undo}", undo=undo) for undo in ("sleep 30", "on node2 systemctl restart docker")]
+    chosen = fault_choice.to_diagnose(ALL_FAULTS | {fault.name: fault for fault in (*slow, fast)})
+    assert [fault for fault in chosen if "F999" in fault.ids] == [fast]
+
+
+def test_faults_use_the_cluster_of_a_story_and_leave_theirs_to_no_story():
+    story, *_others, first, second = [part for part in release() if part.shares_cluster]
+    assert first.can_follow(story) and second.can_follow(first) and not story.can_follow(second)
+
+
 def test_the_files_of_all_parts_exist():
-    assert [path for part in parts.of_release() for path in part.paths if not list(CHECKOUT.glob(path))] == []
+    assert [path for part in release() for path in part.paths if not list(CHECKOUT.glob(path))] == []
 
 
 def test_the_targets_of_all_parts_exist():
-    commands = [each.command for phases in (*parts.of_test(), *parts.of_check(), parts.of_release()) for each in phases]
+    commands = [each.command for phases in (*parts.of_test(), *parts.of_check(), release()) for each in phases]
     assert {command[2] for command in commands if command[0] == "make"} <= set(TARGETS)
 
 
@@ -84,6 +123,7 @@ def checkout(tmp_path, monkeypatch):
     monkeypatch.setattr(parts, "RESULTS", tmp_path)
     monkeypatch.setattr(passed_parts, "CHECKOUT", tmp_path)
     monkeypatch.setattr(gate, "MAKE", ("sh", "-c", f"printf - >>{tmp_path}/ran"))
+    monkeypatch.setattr(gate, "STORY_LOGS", tmp_path / "stories")
     return Checkout(tmp_path)
 
 
@@ -96,6 +136,20 @@ def test_a_failed_part_leaves_its_lab_to_no_other_and_runs_last_next_time(checko
     assert checkout.run("b", b="false") == (False, "-b-")
     assert checkout.run(c="false") == (False, "-a-c-b-")
     assert [line.split()[:2] for line in checkout.gate().table().splitlines()[1:4]] == [["a", "passed"], ["b", "passed"], ["c", "FAILED"]]
+
+
+def test_the_logs_of_a_failed_part_outlast_the_next_part(checkout):
+    write_log = "mkdir -p stories/$LAB_NAME; echo {} >stories/$LAB_NAME/001.log"
+    checkout.run(a=write_log.format("of a") + "; false", b=write_log.format("of b"))
+    assert (checkout.folder / "a.stories" / "001.log").read_text() == "of a\n"
+    checkout.run()
+    assert not list(checkout.folder.glob("*.stories"))
+
+
+def test_a_part_that_calls_make_gets_the_name_of_its_own_lab(checkout, monkeypatch):
+    monkeypatch.setenv("MAKEFLAGS", " -- LAB_NAME=lab")
+    (checkout.folder / "Makefile").write_text("name:\n\t@printf '($(LAB_NAME))' >>ran\n")
+    assert checkout.run("a", a="make") == (True, "-a(lab-1)-")
 
 
 @pytest.mark.parametrize(
