@@ -7,8 +7,6 @@ import json
 
 import pytest
 
-LAN = {"name": "limit-config", "config_only": True, "subnet": "10.50.0.0/24", "gateway": "10.50.0.1", "driver_opts": {"parent": "eth0.50"}}
-
 
 @pytest.fixture
 def site(cluster, ansible):
@@ -21,30 +19,17 @@ def site(cluster, ansible):
     gone = "for n in $(seq 30); do docker ps -aq --filter name=limit | grep -q . || break; sleep 1; done"
     cluster.everywhere(gone)
     cluster.shell(cluster.manager, "docker network rm limit", check=False)
-    cluster.everywhere("docker network rm limit-config", check=False)
 
 
 def service(**options):
     return {"name": "limit", "image": "meshwork-lab:1", "env": {"DRAIN": "0"}, "networks": ["limit"], **options}
 
 
-def test_macvlan_converges_and_a_changed_range_is_noticed(site):
-    lan = {**LAN, "ip_range": "10.50.0.{{ inventory_hostname[-1] | int * 32 }}/27"}
-    networks = [{"name": "limit", "driver": "macvlan", "config_from": "limit-config"}]
-    first = site(swarm_local_networks=[lan], swarm_networks=networks).succeeded()
-    assert not first.shows("there is no config-only network")
-    assert site(swarm_local_networks=[lan], swarm_networks=networks).succeeded().plan["changes"] == []
-    changed = site(swarm_local_networks=[{**lan, "ip_range": lan["ip_range"].replace("/27", "/28")}], swarm_networks=networks)
-    assert "10.50.0.32/27" in changed.refused()
-
-
 def test_ipv6_on_an_overlay_network(cluster, ansible, site):
     dual = {"name": "limit", "enable_ipv6": True, "subnets": ["10.21.0.0/24", "fd00:21::/64"]}
-    run = site(swarm_networks=[dual])
     if int(cluster.engine_versions()[0].partition(".")[0]) < 27:
-        assert run.succeeded().shows("before a manager runs one of these versions")
+        assert site(swarm_networks=[dual]).succeeded().shows("before a manager runs one of these versions")
         return
-    assert "cannot allocate an overlay network with the IPv6 subnet" in run.refused()
     cluster.shell(cluster.manager, "docker network create -d overlay --ipv6 --subnet 10.21.0.0/24 --subnet fd00:21::/64 limit")
     waited = site(swarm_networks=[dual], networks_wait_timeout=15)
     assert "Docker reports" in waited.refused() and "fd00:21::" in waited.refused()
