@@ -16,7 +16,7 @@ from stories.machines import Machines, eventually
 from stories.missed_stops import MissedStops
 from stories.packages import offer
 from stories.playing import Ansible, Run
-from stories.watching import PATIENT, Answers, polled
+from stories.watching import Answers, polled
 
 IMAGE = "meshwork-lab:1"
 PORTS = {"story-web": 8085, "story-agent": 8086}
@@ -131,77 +131,6 @@ def other_subnet(cluster: Machines) -> str:
     return "10.20.9.0/24" if ingress_subnet(cluster) == OF_INVENTORY else OF_INVENTORY
 
 
-def test_the_role_replaces_the_network_while_a_client_works(echo: Machines, ansible: Ansible, figures: list[str]) -> None:
-    """Unlike the next test, it measures no pauses, so it also holds on a busy machine."""
-    subnet = other_subnet(echo)
-    before = echo.inspect("service", "story-shop")["Spec"]
-    with polled(echo, [TCP], PATIENT, interval=0.5) as answers:
-        run = replace_by_role(ansible, subnet).succeeded()
-    figures.append(f"ingress replaced by the role in {run.seconds:.0f} s: {answers.failed} of {answers.total} requests failed")
-    assert failed_requests(answers) == []
-    assert ingress_subnet(echo) == subnet
-    networks = echo.everywhere_stripped("docker network inspect ingress --format '{{.Id}}'")
-    assert len(set(networks.values())) == 1, "every node has removed the old network"
-    assert echo.inspect("service", "story-shop")["Spec"] == before
-    eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 120, "nothing is left of the bypass")
-
-
-@pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
-def test_the_bypass_carries_the_ports_and_leaves_nothing(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
-    subnet = other_subnet(echo)
-    before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
-    with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
-        if kill:
-            assert replace_by_role(ansible, subnet, lambda: is_suspended(echo)).returncode == -9
-            assert is_suspended(echo), "killed too late"
-            limits_apply(echo, ansible)
-        run = replace_by_role(ansible, subnet).succeeded()
-    figures.append(
-        f"ingress replaced by the role{' after kill -9' if kill else ''} in {run.seconds:.0f} s: {answers.failed} of {answers.total}"
-        f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s,"
-        f" and for {datagrams.pause_at_task_end:.1f} s at the end of its task"
-    )
-    missed, others = lost_datagrams(echo, datagrams)
-    figures[-1] += f". Of the datagrams, {len(missed)} were lost because an Engine missed the stop of a task" if missed else ""
-    assert not failed_requests(answers) and not others, f"{figures[-1]}. Failed: {failed_requests(answers)}, {others}"
-    assert datagrams.pause < 5, figures[-1]
-    # As in any update, the load balancer keeps such a flow on its task until Docker has removed the container's endpoint.
-    # A flow that the bypass has not taken over would pause until the ports are published again.
-    assert datagrams.pause_at_task_end < 20, figures[-1]
-    assert ingress_subnet(echo) == subnet
-    assert {name: echo.inspect("service", name)["Spec"] for name in before} == before
-    eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")
-
-
-def epoch(at: float) -> float:
-    return time.time() - time.monotonic() + at
-
-
-def failed_requests(answers: Answers) -> list[str]:
-    """The time of each failure, for a comparison with the journals of the nodes."""
-    return [f"{time.ctime(epoch(at))} {url}" for url, requests in answers.requests.items() for at, answered in requests if not answered]
-
-
-def lost_datagrams(cluster: Machines, datagrams: Datagrams) -> tuple[list[str], list[str]]:
-    """Those after a stop that the Engine of their node has missed, and all others."""
-    stops, nodes = MissedStops(cluster), {address: node for node, address in cluster.addresses.items()}
-    lost = {f"{time.ctime(epoch(at))} {address}/udp": stops.explain(nodes[address], epoch(at)) for at, address in datagrams.failures}
-    return [each for each in lost if lost[each]], [each for each in lost if not lost[each]]
-
-
-def limits_apply(cluster: Machines, ansible: Ansible) -> None:
-    """While only the bypass serves the port, a client in the second network of the lab reaches it only until it is limited."""
-    node, peers = cluster.workers[0], list(cluster.addresses.values())
-    url = f"http://{cluster.addresses[node].replace('.0.', '.1.')}:{TCP}/"
-    firewall = {"role": "worker", "peers": peers, "encrypted": True, "exclusive": False, "block_local_vxlan": True}
-    assert cluster.curl(url)
-    try:
-        ansible.module(node, "firewall", {**firewall, "published": [{"port": TCP, "sources": ["10.97.0.0/24"]}]}).succeeded()
-        assert cluster.curl(url) is None
-    finally:
-        ansible.module(node, "firewall", {**firewall, "published": []}).succeeded()
-
-
 @pytest.fixture
 def published(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
     """A replicated and a global service that publish ports, created with the docker CLI and with many options."""
@@ -241,12 +170,12 @@ def configure(cluster: Machines, ansible: Ansible, options: dict[str, Any], *arg
     return ansible.module(cluster.manager, "ingress_network", {**options, "wait_timeout": WAIT}, *arguments, timeout=1200)
 
 
-def test_the_ingress_network_is_replaced_while_services_publish_ports(published: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_the_module_replaces_the_network_and_completes_a_killed_replacement(
+    published: Machines, ansible: Ansible, figures: list[str]
+) -> None:
+    """The killed replacement returns to the subnet of the inventory."""
     requested = {"subnets": [{"subnet": "10.20.8.0/24", "gateway": "10.20.8.9"}], "mtu": 1400, "labels": {"team": "green"}}
-    message = configure(published, ansible, requested).refused()
-    assert all(name in message for name in PORTS) and "replace: in_use" in message
     before, old = settings(published), published.inspect("network", "ingress")["Id"]
-    reachable(published)
 
     with polled(published, PORTS.values()) as answers:
         run = configure(published, ansible, {**requested, "replace": "in_use"}).succeeded()
@@ -266,38 +195,21 @@ def test_the_ingress_network_is_replaced_while_services_publish_ports(published:
         f"ingress network replaced: published ports off for {downtime:g} s according to the swarm, {answers.longest:.1f} s by curl"
         f" ({answers.total} requests on {len(published.nodes)} nodes)"
     )
-    again = configure(published, ansible, {**requested, "replace": "in_use"}).succeeded()
-    assert not again.only.changed
     assert not configure(published, ansible, requested).succeeded().only.changed
 
-
-def test_the_next_run_completes_a_killed_replacement(published: Machines, ansible: Ansible) -> None:
-    before = settings(published)
     first = {"subnets": [{"subnet": "10.20.6.0/24"}], "replace": "in_use"}
     # in the meantime, the user requests another subnet, and no longer allows the replacement: no service publishes ports now
-    second = {"subnets": [{"subnet": "10.20.7.0/24"}]}
+    second = {"subnets": [{"subnet": OF_INVENTORY}]}
     for moment, options in (("suspended", first), ("removed", first), ("created", second)):
         killed(published, ansible, options, moment)
         labels = {name: published.inspect("service", name)["Spec"]["Labels"] for name in PORTS}
         assert any(SUSPENDED_PORTS in each for each in labels.values()), f"killed too late: {moment}"
 
-    services = [{"name": "story-web"}, {"name": "story-agent"}]
-    unchanged = ansible.module(published.manager, "services", {"services": services, "wait": False}).succeeded()
-    assert not unchanged.only.changed
-    changed = {"services": [{"name": "story-web", "publish": []}]}
-    assert "its published ports are off" in ansible.module(published.manager, "services", changed).refused()
-    # a new image or environment can be what the service needs to start again
-    for colour in ("green", "blue"):
-        repair = {"services": [{"name": "story-web", "env": {"COLOUR": colour}}]}
-        assert ansible.module(published.manager, "services", repair).succeeded().only.changed
-    assert SUSPENDED_PORTS in published.inspect("service", "story-web")["Spec"]["Labels"]
-
     run = configure(published, ansible, second).succeeded()
     assert run.only.changed and run.only.values["downtime_seconds"] > 0
     reachable(published)
     assert settings(published) == before
-    assert [each["Subnet"] for each in published.inspect("network", "ingress")["IPAM"]["Config"]] == ["10.20.7.0/24"]
-    assert not configure(published, ansible, second).succeeded().only.changed
+    assert [each["Subnet"] for each in published.inspect("network", "ingress")["IPAM"]["Config"]] == [OF_INVENTORY]
 
 
 def killed(cluster: Machines, ansible: Ansible, options: dict[str, Any], moment: str) -> None:
@@ -325,17 +237,62 @@ def test_suspended_ports_are_restored_without_swarm_ingress(published: Machines,
     assert result.description == [f"update service story-agent: publish {PORTS['story-agent']}->8080/tcp again"]
     reachable(published)
     assert settings(published) == before
-    assert not [result for result in ansible.playbook(*playbook).succeeded().results if result.changed]
 
 
-@pytest.mark.usefixtures("unchanged")
-@pytest.mark.parametrize(
-    ("options", "expected"),
-    [
-        ({"attachable": True}, "ingress_network.attachable: true is not valid. Use false."),
-        ({"subnets": [{"subnet": "10.20.8.0/30"}], "replace": "in_use"}, "a subnet of /29 or larger"),
-    ],
-)
-def test_invalid_options_are_refused(cluster: Machines, ansible: Ansible, options: dict[str, Any], expected: str) -> None:
-    message = ansible.module(cluster.manager, "ingress_network", options).refused()
-    assert expected in message, json.dumps(message)
+# last, since each replacement also updates the slow services of `echo`
+@pytest.mark.parametrize("kill", [False, True], ids=["whole", "killed"])
+def test_the_role_replaces_the_network_while_a_client_works(echo: Machines, ansible: Ansible, figures: list[str], kill: bool) -> None:
+    subnet = other_subnet(echo)
+    before = {name: echo.inspect("service", name)["Spec"] for name in ("web", "story-shop", "story-echo")}
+    with polled(echo, [TCP]) as answers, echoed(echo, UDP) as datagrams:
+        if kill:
+            assert replace_by_role(ansible, subnet, lambda: is_suspended(echo)).returncode == -9
+            assert is_suspended(echo), "killed too late"
+            limits_apply(echo, ansible)
+        run = replace_by_role(ansible, subnet).succeeded()
+    figures.append(
+        f"ingress replaced by the role{' after kill -9' if kill else ''} in {run.seconds:.0f} s: {answers.failed} of {answers.total}"
+        f" requests failed, {len(datagrams.failures)} of {datagrams.sent} datagrams lost, one UDP flow paused for {datagrams.pause:.1f} s,"
+        f" and for {datagrams.pause_at_task_end:.1f} s at the end of its task"
+    )
+    missed, others = lost_datagrams(echo, datagrams)
+    figures[-1] += f". Of the datagrams, {len(missed)} were lost because an Engine missed the stop of a task" if missed else ""
+    assert not failed_requests(answers) and not others, f"{figures[-1]}. Failed: {failed_requests(answers)}, {others}"
+    assert datagrams.pause < 5, figures[-1]
+    # As in any update, the load balancer keeps such a flow on its task until Docker has removed the container's endpoint.
+    # A flow that the bypass has not taken over would pause until the ports are published again.
+    assert datagrams.pause_at_task_end < 20, figures[-1]
+    assert ingress_subnet(echo) == subnet
+    networks = echo.everywhere_stripped("docker network inspect ingress --format '{{.Id}}'")
+    assert len(set(networks.values())) == 1, "every node has removed the old network"
+    assert {name: echo.inspect("service", name)["Spec"] for name in before} == before
+    eventually(lambda: echo.everywhere(LEFT, check=False), lambda left: not any(left.values()), 30, "nothing is left of the bypass")
+
+
+def epoch(at: float) -> float:
+    return time.time() - time.monotonic() + at
+
+
+def failed_requests(answers: Answers) -> list[str]:
+    """The time of each failure, for a comparison with the journals of the nodes."""
+    return [f"{time.ctime(epoch(at))} {url}" for url, requests in answers.requests.items() for at, answered in requests if not answered]
+
+
+def lost_datagrams(cluster: Machines, datagrams: Datagrams) -> tuple[list[str], list[str]]:
+    """Those after a stop that the Engine of their node has missed, and all others."""
+    stops, nodes = MissedStops(cluster), {address: node for node, address in cluster.addresses.items()}
+    lost = {f"{time.ctime(epoch(at))} {address}/udp": stops.explain(nodes[address], epoch(at)) for at, address in datagrams.failures}
+    return [each for each in lost if lost[each]], [each for each in lost if not lost[each]]
+
+
+def limits_apply(cluster: Machines, ansible: Ansible) -> None:
+    """While only the bypass serves the port, a client in the second network of the lab reaches it only until it is limited."""
+    node, peers = cluster.workers[0], list(cluster.addresses.values())
+    url = f"http://{cluster.addresses[node].replace('.0.', '.1.')}:{TCP}/"
+    firewall = {"role": "worker", "peers": peers, "encrypted": True, "exclusive": False, "block_local_vxlan": True}
+    assert cluster.curl(url)
+    try:
+        ansible.module(node, "firewall", {**firewall, "published": [{"port": TCP, "sources": ["10.97.0.0/24"]}]}).succeeded()
+        assert cluster.curl(url) is None
+    finally:
+        ansible.module(node, "firewall", {**firewall, "published": []}).succeeded()

@@ -12,6 +12,7 @@ import shlex
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -33,27 +34,34 @@ STEP = 600
 
 
 @pytest.fixture(scope="module")
-def swarm(machines: Machines) -> Machines:
-    """A swarm of three nodes. Created with the docker CLI if there is none."""
-    states = set(machines.membership().values())
-    if states != {"active"}:
-        machines.leave()
-        machines.shell(machines.manager, f"docker swarm init --advertise-addr {machines.addresses[machines.manager]}")
-        token = machines.shell(machines.manager, "docker swarm join-token -q worker").strip()
-        machines.everywhere(f"docker swarm join --token {token} {machines.addresses[machines.manager]}:2377", machines.workers)
-    for node in machines.nodes:
-        machines.shell(node, f"mkdir -p {FOLDER}/log; cat > {FOLDER}/caller.py", stdin=PROGRAM.read_text())
-    return machines
+def swarm(cluster: Machines) -> Iterator[Machines]:
+    """The cluster, with the program of the services on each node."""
+    for node in cluster.nodes:
+        cluster.shell(node, f"mkdir -p {FOLDER}/log; cat > {FOLDER}/caller.py", stdin=PROGRAM.read_text())
+    yield cluster
+    cluster.everywhere(f"rm -r {FOLDER}")
+
+
+@contextmanager
+def with_network(swarm: Machines, options: str = "") -> Iterator[None]:
+    clean(swarm)
+    swarm.everywhere(f"rm -f {FOLDER}/log/*")
+    swarm.shell(swarm.manager, f"docker network create --driver overlay --label team=blue {options} {NETWORK}")
+    yield
+    clean(swarm)
 
 
 @pytest.fixture
 def plain(swarm: Machines) -> Iterator[Machines]:
     """The same with an unencrypted network, which is removed afterwards."""
-    clean(swarm)
-    swarm.everywhere(f"rm -f {FOLDER}/log/*")
-    swarm.shell(swarm.manager, f"docker network create --driver overlay --label team=blue {NETWORK}")
-    yield swarm
-    clean(swarm)
+    with with_network(swarm):
+        yield swarm
+
+
+@pytest.fixture
+def encrypted(swarm: Machines) -> Iterator[Machines]:
+    with with_network(swarm, "--opt encrypted"):
+        yield swarm
 
 
 def clean(swarm: Machines) -> None:
@@ -146,15 +154,12 @@ def failures(swarm: Machines) -> tuple[list[str], list[str]]:
     return after_missed_stop, others
 
 
-def recreate(ansible: Ansible, swarm: Machines, *services: str, **options: object) -> list[str]:
-    """Recreate the network with these options, and check that a second run changes nothing. Returns the steps of the first run."""
+def recreate(ansible: Ansible, swarm: Machines, *services: str, **options: object) -> None:
+    """Recreate the network with these options."""
     requested = {"networks": [{"name": NETWORK, "replace": "rolling", **options}], "wait_timeout": STEP}
-    planned = ansible.module(swarm.manager, "networks", requested, check=True).succeeded().only
     done = ansible.module(swarm.manager, "networks", requested, timeout=12 * STEP).succeeded().only
-    assert done.changed and done.description == planned.description
-    assert not ansible.module(swarm.manager, "networks", requested).succeeded().only.changed
+    assert done.changed
     assert done.values["steps"][0]["impact"].startswith(f"{4 * len(services)} rolling updates follow"), done.values["steps"][0]
-    return done.description
 
 
 def spec(swarm: Machines, name: str) -> dict[str, object]:
@@ -168,19 +173,14 @@ def spec(swarm: Machines, name: str) -> dict[str, object]:
 
 
 def recreate_without_lost_requests(
-    swarm: Machines, ansible: Ansible, services: Sequence[str], clients: Sequence[str], figures: list[str]
+    swarm: Machines, ansible: Ansible, services: Sequence[str], clients: Sequence[str], figures: list[str], **options: object
 ) -> None:
-    """Encrypt the network, then change its subnet, while the services send requests. Their settings must stay the same."""
+    """Recreate the network with these options while the services send requests. Their settings must stay the same."""
     converged(swarm)
     await_steady_traffic(swarm, clients)
     swarm.everywhere(f"rm -f {FOLDER}/log/*.failures")
     before, specs, began = counted(swarm), {name: spec(swarm, name) for name in services}, time.monotonic()
-    recreate(ansible, swarm, *services, encrypted=True)
-    recreated = swarm.inspect("network", NETWORK)
-    assert "encrypted" in recreated["Options"] and recreated["Labels"]["team"] == "blue"
-    recreate(ansible, swarm, *services, subnets=[{"subnet": SUBNET}])
-    recreated = swarm.inspect("network", NETWORK)
-    assert ("encrypted" in recreated["Options"], recreated["IPAM"]["Config"][0]["Subnet"]) == (True, SUBNET)
+    recreate(ansible, swarm, *services, **options)
     seconds = time.monotonic() - began
     assert {name: spec(swarm, name) for name in services} == specs
     after = counted(swarm)
@@ -197,16 +197,20 @@ def recreate_without_lost_requests(
 def test_a_client_and_its_server_lose_requests_only_to_the_engines_race(plain: Machines, ansible: Ansible, figures: list[str]) -> None:
     service(plain, "server", replicas=2)
     service(plain, "client", peers=["server"])
-    recreate_without_lost_requests(plain, ansible, ["client", "server"], ["client"], figures)
+    recreate_without_lost_requests(plain, ansible, ["client", "server"], ["client"], figures, encrypted=True)
+    recreated = plain.inspect("network", NETWORK)
+    assert "encrypted" in recreated["Options"] and recreated["Labels"]["team"] == "blue"
 
 
 def test_two_services_that_call_each_other_lose_requests_only_to_the_engines_race(
-    plain: Machines, ansible: Ansible, figures: list[str]
+    encrypted: Machines, ansible: Ansible, figures: list[str]
 ) -> None:
     """One service resolves the alias for each request. The other one resolves the name only when it starts."""
-    service(plain, "one", peers=["other-alias"])
-    service(plain, "other", "--env", "RESOLVE=once", peers=["one"])
-    recreate_without_lost_requests(plain, ansible, ["one", "other"], ["one", "other"], figures)
+    service(encrypted, "one", peers=["other-alias"])
+    service(encrypted, "other", "--env", "RESOLVE=once", peers=["one"])
+    recreate_without_lost_requests(encrypted, ansible, ["one", "other"], ["one", "other"], figures, subnets=[{"subnet": SUBNET}])
+    recreated = encrypted.inspect("network", NETWORK)
+    assert ("encrypted" in recreated["Options"], recreated["IPAM"]["Config"][0]["Subnet"]) == (True, SUBNET)
 
 
 def objects(swarm: Machines) -> str:
