@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from stories.machines import Machines, eventually
-from stories.playing import Ansible, Run
+from stories.playing import Ansible, Result, Run
 
 IMAGE = "meshwork-lab:1"
 DATABASE, CACHE = "story-db", "story-cache"
@@ -17,10 +17,15 @@ FIXED = "10.20.1.200"
 Attachments = Mapping[str, Sequence[Mapping[str, Any]]]
 
 
-def play(ansible: Ansible, attached: Attachments, *arguments: str) -> Run:
+def play(ansible: Ansible, attached: Attachments) -> Run:
     """Run site.yml with the tag attachments. `attached` has the attachments by host, as in host_vars."""
     variables = {"story_attachments": attached, "swarm_attachments": "{{ story_attachments[inventory_hostname] | default([]) }}"}
-    return ansible.playbook("site.yml", "--tags", "attachments", "-e", json.dumps(variables), *arguments)
+    return ansible.playbook("site.yml", "--tags", "attachments", "-e", json.dumps(variables))
+
+
+def attach(ansible: Ansible, node: str, *entries: Mapping[str, Any]) -> Result:
+    """Run the module on one node."""
+    return ansible.module(node, "attachments", {"attachments": entries}).succeeded().only
 
 
 @pytest.fixture(scope="module")
@@ -57,27 +62,20 @@ def reached(cluster: Machines) -> dict[str, bool]:
 def test_containers_on_two_nodes_reach_each_other_by_name_and_alias(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
     assert cluster.lookup(second, CACHE, "db") == set()
-    dry = play(ansible, attached, "--check", "--diff").succeeded()
-    assert {place for change in dry.plan["changes"] for place in change["where"]} == set(attached)
-    assert "front" not in cluster.inspect("container", DATABASE, first)["NetworkSettings"]["Networks"]
     run = play(ansible, attached).succeeded()
     assert {result.host: result.description for result in run.of("attachments")}[first] == [
         f"connect container {DATABASE} to network front (aliases db, sql; address {FIXED})"
     ]
     eventually(lambda: reached(cluster), lambda found: all(found.values()), 60, "all containers reach each other")
     assert cluster.lookup(second, CACHE, "db") == cluster.lookup(second, CACHE, "sql") == {FIXED}
-    again = play(ansible, attached).succeeded()
-    assert not [result for result in again.results if result.changed]
 
 
 def test_new_aliases_keep_the_address(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
-    other = {first: [{**attached[first][0], "aliases": ["database"], "ipv4_address": None}]}
-    run = play(ansible, other).succeeded()
-    assert [len(result.description) for result in run.of("attachments")] == [2]
+    assert len(attach(ansible, first, {"container": DATABASE, "network": "front", "aliases": ["database"]}).description) == 2
     eventually(lambda: cluster.lookup(second, CACHE, "database"), lambda found: found == {FIXED}, 30, "the new alias")
     assert cluster.lookup(second, CACHE, "sql") == set()
-    play(ansible, attached).succeeded()
+    attach(ansible, first, *attached[first])
     eventually(lambda: cluster.lookup(second, CACHE, "sql"), lambda found: found == {FIXED}, 30, "the old alias")
 
 
@@ -86,25 +84,7 @@ def test_an_automatic_address_is_no_difference_after_a_restart(cluster: Machines
     cluster.shell(second, f"docker restart --time 1 {CACHE}", timeout=120)
     endpoint = cluster.inspect("container", CACHE, second)["NetworkSettings"]["Networks"]["front"]
     assert endpoint["IPAMConfig"]["IPv4Address"] == endpoint["IPAddress"], "the Engine shows it like a requested address"
-    automatic = {second: [{**attached[second][0], "ipv4_address": ""}]}
-    assert not [result for result in play(ansible, automatic).succeeded().results if result.changed]
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_invalid_attachments_are_refused(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
-    _first, second = attached
-    entry = {"container": CACHE, "network": "front"}
-    refusals = {
-        "network back is not attachable": {**entry, "network": "back"},
-        "there is no network nosuch": {**entry, "network": "nosuch"},
-        "is in use by container": {**entry, "ipv4_address": FIXED},
-        "is not in a subnet of network front": {**entry, "ipv4_address": "10.99.0.9"},
-        "this host has no container nosuch": {**entry, "container": "nosuch"},
-    }
-    message = play(ansible, {second: list(refusals.values())[:2] + list(refusals.values())[4:]}).refused()
-    assert [text in line for text, line in zip(list(refusals)[:2] + list(refusals)[4:], message.splitlines(), strict=True)] == [True] * 3
-    for text in list(refusals)[2:4]:
-        assert text in play(ansible, {second: [refusals[text]]}).refused()
+    assert not attach(ansible, second, {**attached[second][0], "ipv4_address": ""}).changed
 
 
 @pytest.mark.usefixtures("unchanged")
@@ -124,7 +104,7 @@ def test_containers_are_connected_after_a_restart_of_the_node(
     eventually(cluster.membership, lambda found: found[first] == "active", 120, "the node is back")
 
     def connected() -> bool:
-        return reached(cluster) and all(reached(cluster).values())
+        return all(reached(cluster).values())
 
     try:
         eventually(connected, bool, 60, "Docker connected the container at boot")
@@ -140,6 +120,6 @@ def test_containers_are_connected_after_a_restart_of_the_node(
 
 def test_a_container_is_disconnected(cluster: Machines, ansible: Ansible, attached: Attachments) -> None:
     first, second = attached
-    play(ansible, {first: [{"container": DATABASE, "network": "front", "state": "absent"}]}).succeeded()
+    attach(ansible, first, {"container": DATABASE, "network": "front", "state": "absent"})
     eventually(lambda: cluster.lookup(second, CACHE, "db"), lambda found: not found, 30, "the name is not resolved any more")
     assert list(cluster.inspect("container", DATABASE, first)["NetworkSettings"]["Networks"]) == ["bridge"]

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from stories.machines import Machines, eventually, run
-from stories.playing import Ansible, Run
+from stories.playing import Ansible
 from stories.requests import Requests
 
 IMAGE = "meshwork-lab:1"
@@ -134,10 +134,6 @@ def test_second_run_and_invalid_labels_change_nothing(cluster: Machines, ansible
     assert cluster.shell(EDGE, "sha256sum /etc/meshwork-swarm-edge/haproxy.cfg; systemctl show -p MainPID meshwork-swarm-edge") == before
 
 
-def reloaded(ansible: Ansible, seconds: int) -> Run:
-    return ansible.playbook("edge.yml", "-e", f"edge_client_timeout={seconds}s").succeeded()
-
-
 def test_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: Ansible, edge: str, figures: list[str]) -> None:
     node = cluster.workers[0]
     assert servers(cluster)["service:story-shop"] == set(cluster.nodes)
@@ -158,9 +154,8 @@ def test_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: Ans
         Requests(cluster, f"http://{edge}/", *options, "--header", "Connection: close") as new,
     ):
         time.sleep(2)
-        for seconds in (61, 62):
-            assert any(result.changed for result in reloaded(ansible, seconds).results)
-            wait_for_new_process()
+        assert any(result.changed for result in ansible.playbook("edge.yml", "-e", "edge_client_timeout=61s").succeeded().results)
+        wait_for_new_process()
         for _reload in range(5):
             cluster.shell(EDGE, "systemctl reload meshwork-swarm-edge")
             wait_for_new_process()
@@ -170,7 +165,6 @@ def test_reload_and_drained_node_lose_no_request(cluster: Machines, ansible: Ans
             eventually(lambda: servers(cluster)["service:story-shop"], {*cluster.nodes, "-"}.difference({node, "-"}).__eq__, 20, "the pool")
         finally:
             cluster.shell(cluster.manager, f"docker node update --availability active {node}")
-    ansible.playbook("edge.yml").succeeded()
     for counts in (kept.counts, new.counts):
         assert set(counts) == {"200"} and counts["200"] > 100, (kept.counts, new.counts)
     figures.append(

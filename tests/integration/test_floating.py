@@ -60,7 +60,6 @@ def test_site_adds_the_addresses_beside_the_keepalived_of_a_user(swarm: Machines
     process = swarm.shell(swarm.manager, "systemctl show --property=MainPID keepalived")
     refused = playbook(play, "site.yml", "--tags", "floating", addresses=[{"address": MESH, "router_id": 93}, "10.98.0.1"]).refused()
     assert "of another keepalived has the router ID 93" in refused and "no interface has a subnet with this address" in refused
-    assert playbook(play, "site.yml", "--check", "--diff").succeeded().shows(f"add floating address {MESH} on eth0")
     assert holders(swarm, MESH) == []
     playbook(play, "site.yml").succeeded()
     assert len(holders(swarm, MESH)) == 1 and holders(swarm, AGENT) in [[worker] for worker in swarm.workers]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from stories.machines import Machines, eventually
 
-ECHO = "--detach --network idle --entrypoint nc meshwork-lab:1 -ll -p 5432 -e cat"
+ECHO = "--detach --no-resolve-image --constraint node.role==manager --network idle --entrypoint nc meshwork-lab:1 -ll -p 5432 -e cat"
 # after an answered keepalive, the kernel waits for at least tcp_keepalive_intvl. Its 75 s only matter for the shortened timeout
 KEEPALIVES = "--sysctl net.ipv4.tcp_keepalive_time=5 --sysctl net.ipv4.tcp_keepalive_intvl=5"
 CLIENT = """
@@ -29,19 +29,19 @@ print(json.dumps([fresh, {name: answers(each) for name, each in sockets.items()}
 
 
 @pytest.fixture
-def node(bare: None, machines: Machines) -> Iterator[str]:
-    """A swarm of one node, with two services that return what they get, and a container with short keepalives."""
+def node(cluster: Machines) -> Iterator[str]:
+    """The manager, with two services that return what they get, and a container with short keepalives."""
     lines = [
-        "docker swarm init --advertise-addr 10.97.0.11",
         "docker network create --driver overlay --attachable idle",
         f"docker service create --name vip --stop-grace-period 1s {ECHO}",
         f"docker service create --name dnsrr --stop-grace-period 1s --endpoint-mode dnsrr {ECHO}",
         f"docker run --detach --name client --network idle {KEEPALIVES} meshwork-lab:1",
     ]
-    machines.shell(machines.manager, " && ".join(lines), timeout=240)
-    yield machines.manager
-    machines.shell(machines.manager, "docker rm --force client; docker service rm vip dnsrr")
-    machines.leave([machines.manager])
+    cluster.shell(cluster.manager, " && ".join(lines), timeout=240)
+    yield cluster.manager
+    cluster.shell(cluster.manager, "docker rm --force client; docker service rm vip dnsrr")
+    remove = "docker network rm idle >/dev/null; docker network ls --quiet --filter name=idle"
+    eventually(lambda: cluster.shell(cluster.manager, remove, check=False), lambda text: not text, 60, "the network is removed")
 
 
 def test_keepalives_and_dnsrr_keep_an_idle_connection(machines: Machines, node: str) -> None:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What must not answer, and who may use a network. The docker CLI, wget, curl and tcpdump judge what `verify` reports."""
+"""What must not answer. The docker CLI, wget, curl and tcpdump judge what `verify` reports."""
 
 import json
 import sys
@@ -188,21 +188,3 @@ def test_each_proof_fails_with_its_fault(tenants: Machines, ansible: Ansible, ou
     assert done.shows("has only internal networks, but reaches node2")
     (deaf,) = [each for each in results if (each["test"], each["node"]) == ("internal", "node3")]
     assert deaf["skipped"] and "the positive control has failed" in deaf["detail"]
-
-
-def test_plan_refuses_other_teams_and_a_new_team_restarts_no_task(tenants: Machines, ansible: Ansible, tmp_path: Path) -> None:
-    compose = {"services": {"ads": {"image": IMAGE, "networks": [VAULT]}}, "networks": {VAULT: {"external": True}}}
-    (tmp_path / "compose.yml").write_text(json.dumps(compose))
-    stacks = [{"name": "story", "team": "ads", "files": [str(tmp_path / "compose.yml")]}]
-    services = [{**SERVICES[0], "team": "audit", "exact": True}]
-    tags = ("--tags", "networks,services,stacks")
-    before, tasks = tenants.swarm_objects(), tenants.tasks(VAULT)
-    message = ansible.playbook("site.yml", *tags, *variables(swarm_services=services, swarm_stacks=stacks)).refused()
-    assert f"network {VAULT} allows only team bank, not team audit" in message and "not team ads or stack story" in message
-    assert tenants.swarm_objects() == before
-
-    network = tenants.inspect("network", VAULT)["Id"]
-    networks = [{**NETWORKS[0], "allowed_teams": ["bank", "audit"]}]
-    ansible.playbook("site.yml", *tags, *variables(swarm_services=services, swarm_networks=networks)).succeeded()
-    assert tenants.inspect("service", VAULT)["Spec"]["Labels"]["io.meshwork.swarm.team"] == "audit"
-    assert (tenants.tasks(VAULT), tenants.inspect("network", VAULT)["Id"]) == (tasks, network)

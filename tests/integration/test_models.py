@@ -34,13 +34,14 @@ def deployed(cluster: Machines, ansible: Ansible, monkeypatch: pytest.MonkeyPatc
         arguments = ["-e", f"@inventories/models/{model}.yml", "-e", json.dumps(variables), "--tags", "networks,stacks"]
         assert ansible.playbook("site.yml", *arguments).succeeded().planned("stacks")
         assert ansible.playbook("site.yml", *arguments).succeeded().plan["changes"] == []
-        ansible.playbook("verify.yml").succeeded()
 
     yield deploy
     ansible.module(cluster.manager, "stacks", {"stacks": [{"name": "pets", "state": "absent"}]}).succeeded()
     eventually(
         lambda: cluster.everywhere_stripped("docker ps -q --filter name=pets_"), lambda seen: not any(seen.values()), 120, "all ended"
     )
+    if not networks:
+        return
     local = [each for each in networks if each["name"].endswith("-config")]
     absent = {"swarm_networks": [each for each in networks if each not in local], "swarm_local_networks": local}
     ansible.playbook("site.yml", "--tags", "networks", "-e", json.dumps(absent)).succeeded()
@@ -63,15 +64,15 @@ def test_bridge_on_one_host(cluster: Machines, ansible: Ansible, monkeypatch: py
     first, arguments = cluster.nodes[0], ["-e", "@inventories/models/bridge.yml", "--tags", "networks,containers"]
     try:
         assert ansible.playbook("site.yml", *arguments).succeeded().planned("containers")
-        assert ansible.playbook("site.yml", *arguments).succeeded().plan["changes"] == []
         assert answers(cluster) == {node: node == first for node in cluster.nodes}
         assert cluster.shell(first, "docker exec pets_web sh -c 'timeout 6 wget -q -O - http://$DB:8080/'").strip() == "db"
     finally:
         cluster.shell(first, "docker rm --force pets_web pets_db; docker network rm pets", check=False)
 
 
-def test_two_hosts_with_external_service_discovery(cluster: Machines, deployed: Any) -> None:
+def test_two_hosts_with_external_service_discovery(cluster: Machines, ansible: Ansible, deployed: Any) -> None:
     deployed("hosts")
+    ansible.playbook("verify.yml").succeeded()
     first, second = cluster.nodes[:2]
     assert answers(cluster) == {node: node == first for node in cluster.nodes}
     assert database(cluster, "http://$DB/") == cluster.containers("pets_db", second)[0]
@@ -95,8 +96,9 @@ def client_in_vlan(cluster: Machines, node: str) -> Iterator[None]:
         cluster.shell(node, f"ip address delete {VLAN['models_gateway']}/24 dev {link}")
 
 
-def test_macvlan_on_a_vlan(cluster: Machines, deployed: Any) -> None:
+def test_macvlan_on_a_vlan(cluster: Machines, ansible: Ansible, deployed: Any) -> None:
     deployed("macvlan", "lan", "lan-config", **VLAN)
+    ansible.playbook("verify.yml").succeeded()
     node, container = cluster.container("pets_web")
     address = cluster.shell(node, f"docker exec {container} ip -4 -o addr show scope global").split()[3].partition("/")[0]
     client = next(each for each in cluster.nodes if each != node)

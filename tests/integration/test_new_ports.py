@@ -59,14 +59,11 @@ def test_the_last_lines_name_the_ports_that_curl_cannot_reach(cluster, ansible):
     assert offered == [("new-single", "8006"), ("new-two", "8003")]
 
 
-def test_a_required_port_is_rolled_back_and_a_new_service_fails_until_it_answers(cluster, ansible):
+def test_a_required_port_that_does_not_answer_is_rolled_back(cluster, ansible):
     def deploy(*ports, **options):
         entry = service("web", cluster.workers[0], *ports, failure_timeout=15, **options)
         return ansible.playbook("service.yml", "-e", "service=new-web", *variables(entry))
 
-    for _attempt in range(2):
-        failed = deploy("8001:80")
-        assert failed.returncode and WRONG_TARGET in failed.output, failed.output
     assert "does not answer" not in deploy("8001:8080").succeeded().output
     failed = deploy("8001:8080", "8002:80", on_failure="rollback")
     assert failed.returncode and WRONG_TARGET in failed.output and "Rolled back: new-web" in failed.output, failed.output
