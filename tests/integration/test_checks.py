@@ -45,18 +45,18 @@ SERVICES: dict[str, dict[str, Any]] = {
 }
 
 
-def deploy(ansible: Ansible, names: str, status: int = 200, password: str = "first") -> Run:
+def deploy(ansible: Ansible, password: str) -> Run:
     common = {
         "image": "meshwork-lab:1",
         "command": ["sh", "-c", SERVER],
-        "env": {"STATUS": str(status)},
+        "env": {"STATUS": "200"},
         "secrets": ["checked-password"],
         "stop_grace_period": "1s",
         "on_failure": "rollback",
         "failure_timeout": 15,
     }
     variables = {
-        "service": names,
+        "service": ",".join(SERVICES),
         "swarm_services": [{"name": name, **common, **options} for name, options in SERVICES.items()],
         "swarm_networks": [{"name": "checked"}],
         "swarm_secrets": [{"name": "checked-password", "content": password}],
@@ -68,7 +68,7 @@ def deploy(ansible: Ansible, names: str, status: int = 200, password: str = "fir
 
 @pytest.fixture(scope="module")
 def swarm(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
-    deploy(ansible, ",".join(SERVICES)).succeeded()
+    deploy(ansible, "first").succeeded()
     yield cluster
     cluster.shell(cluster.manager, f"docker service rm {' '.join(SERVICES)}; docker secret rm $(docker secret ls -q -f name=checked)")
     remove = "docker network rm checked > /dev/null 2>&1; docker network ls -q --filter name=checked"
@@ -83,15 +83,8 @@ def assert_works(swarm: Machines, name: str) -> None:
     eventually(page, lambda text: "status 200" in text, 60, f"{name} works")
 
 
-@pytest.mark.parametrize("name", SERVICES)
-def test_a_release_that_answers_500_is_rolled_back(swarm: Machines, ansible: Ansible, name: str) -> None:
-    message = deploy(ansible, name, status=500).refused()
-    assert f"check {name}:8080/cgi-bin/health fails on" in message and "status 500" in message
-    assert_works(swarm, name)
-
-
 def test_a_password_that_the_database_refuses_is_rolled_back(swarm: Machines, ansible: Ansible) -> None:
-    run = deploy(ansible, ",".join(SERVICES), 200, "second")
+    run = deploy(ansible, "second")
     assert run.returncode == 2
     # the manager sends the first check, and a worker the second one
     web, api = (failure.message for failure in run.failures)

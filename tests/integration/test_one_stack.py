@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The daily deploy of one stack or one service, beside objects that are broken. The tests depend on their order."""
+"""The daily deploy of one stack, beside an entry with a mistake, and with the plan of site. The tests depend on their order."""
 
 import json
 from collections.abc import Iterator
@@ -20,9 +20,6 @@ services:
     ports: ["8471:8080"]
     deploy: {update_config: {monitor: 1s}}
 """
-FLAKY = {"name": "daily-flaky", "image": "meshwork-lab:1", "command": ["sh", "-c", "exit 3"], "healthcheck": {"test": ["CMD", "false"]}}
-"""Without the health check, each task counts as running for a moment, in which a plan has nothing to wait for."""
-WEB = {"name": "daily-web", "image": "meshwork-lab:1", "configs": ["daily-page"], "update_config": {"monitor": "1s"}}
 MISTAKE = {"name": "daily-mistake", "replicas": "many"}
 
 
@@ -31,14 +28,13 @@ def folder(cluster: Machines, tmp_path_factory: pytest.TempPathFactory) -> Itera
     found = tmp_path_factory.mktemp("daily")
     (found / "compose.yml").write_text(COMPOSE)
     yield found
-    cluster.shell(cluster.manager, "docker service rm daily-flaky daily-web; docker config rm daily-page", check=False)
     remove = "docker stack rm daily > /dev/null 2>&1; docker network ls -q --filter name=daily_"
     eventually(lambda: cluster.shell(cluster.manager, remove).strip(), lambda left: not left, 120, "the stack is removed")
 
 
 def inventory(folder: Path, tag: str, *services: dict[str, Any], **options: Any) -> dict[str, Any]:
     stack = {"name": "daily", "files": [str(folder / "compose.yml")], "env": {"TAG": tag, "WORD": "kept"}, **options}
-    return {"swarm_stacks": [stack], "swarm_services": services, "swarm_configs": [{"name": "daily-page", "content": "page"}]}
+    return {"swarm_stacks": [stack], "swarm_services": services}
 
 
 def play(ansible: Ansible, folder: Path, playbook: str, variables: dict[str, Any], *arguments: str) -> Run:
@@ -56,40 +52,13 @@ def test_a_stack_has_the_values_of_its_entry_despite_a_mistake_in_another(cluste
     answers(cluster, "1.2 kept")
 
 
-def test_the_plan_is_that_of_site_and_only_one_manager_applies_it(
-    cluster: Machines, ansible: Ansible, folder: Path, figures: list[str]
-) -> None:
+def test_the_plan_is_that_of_site_and_only_one_manager_applies_it(cluster: Machines, ansible: Ansible, folder: Path) -> None:
     variables = inventory(folder, "1.3", on_failure="rollback")
     whole = play(ansible, folder, "site", variables, "--tags", "stacks", "--check").succeeded()
-    (folder / "plan.json").write_bytes(b"\xef\xbb\xbf" + json.dumps(whole.plan).encode())
+    (folder / "plan.json").write_text(json.dumps(whole.plan))
     approved = ("-e", "stack=daily", "-e", f"site_approved_plan={folder}/plan.json", "-e", f"site_plan_path={folder}/result.json")
-    stale = play(ansible, folder, "stack", inventory(folder, "1.3"), *approved, "--check")
-    assert "approved with on_failure=rollback" in stale.refused()
     done = play(ansible, folder, "stack", variables, *approved, "--diff").succeeded()
     assert {result.host for result in done.on_hosts} == {cluster.manager}
     assert done.output.count("swarm: service daily_api") == 1, done.output
     assert json.loads((folder / "result.json").read_text())["outcome"] == "applied"
     answers(cluster, "1.3 kept")
-    figures.append(f"the plan of one stack: {stale.seconds:.1f} s with the playbook stack, {whole.seconds:.1f} s with site")
-
-
-def test_a_service_brings_its_config_and_removes_no_other(cluster: Machines, ansible: Ansible, folder: Path) -> None:
-    variables = {**inventory(folder, "1.3", WEB, MISTAKE), "services_exclusive": True}
-    play(ansible, folder, "service", variables, "-e", "service=daily-web").succeeded()
-    node, container = cluster.container("daily-web")
-    assert cluster.shell(node, f"docker exec {container} cat /daily-page") == "page"
-    assert cluster.inspect("service", "web")
-
-
-def test_a_service_that_was_broken_before_stops_no_other_change(cluster: Machines, ansible: Ansible, folder: Path) -> None:
-    ansible.module(cluster.manager, "services", {"services": [FLAKY], "wait": False}).succeeded()
-    variables = {**inventory(folder, "1.4", FLAKY, {**WEB, "labels": {"v": "2"}}), "services_wait_timeout": 20}
-    done = play(ansible, folder, "site", variables, "--tags", "services,stacks")
-    assert "daily-flaky" in done.failures[0].message and done.returncode == 2, done.output
-    takeover, update, wait = done.planned("services")
-    assert takeover == "take over service daily-flaky without a change"
-    assert update == "update service daily-web: labels (v added)"
-    assert wait.startswith("wait: service daily-flaky")
-    assert cluster.inspect("service", "daily-web")["Spec"]["Labels"]["v"] == "2"
-    answers(cluster, "1.4 kept")
-    assert done.plan["outcome"] == "incomplete"

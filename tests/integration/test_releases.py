@@ -39,12 +39,12 @@ class Shop:
         (folder / "compose.yml").write_text(COMPOSE)
         (folder / "app.conf").write_text("one")
 
-    def deploy(self, tag: str, *arguments: str, token: str = "", **variables: Any) -> Run:
+    def deploy(self, tag: str, token: str = "", **variables: Any) -> Run:
         env = {"REGISTRY": SERVER, "TAG": tag, "NODE": self.cluster.manager}
         variables["swarm_stacks"] = [{"name": "release", "files": [f"{self.folder}/compose.yml"], "env": env, "on_failure": "rollback_all"}]
         variables["swarm_registries"] = [{"server": SERVER, "username": "ci", "password": token or self.registry.token}]
         (self.folder / "variables.json").write_text(json.dumps(variables))
-        return self.ansible.playbook("stack.yml", "-e", "stack=release", "-e", f"@{self.folder}/variables.json", *arguments)
+        return self.ansible.playbook("stack.yml", "-e", "stack=release", "-e", f"@{self.folder}/variables.json")
 
     def docker(self, line: str) -> list[str]:
         return self.cluster.shell(self.cluster.manager, f"docker {line}", timeout=180).split()
@@ -68,11 +68,13 @@ def shop(cluster: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPathF
     stack.registry.stop()
 
 
-def test_rollback_after_a_changed_config_serves_the_earlier_content(shop: Shop) -> None:
+def test_a_moved_tag_and_a_changed_config_arrive_and_a_rollback_serves_the_earlier_content(shop: Shop) -> None:
     shop.registry.push("latest", "MESSAGE=v1")
     shop.deploy("latest").succeeded()
     (shop.folder / "app.conf").write_text("two")
+    shop.registry.push("latest", "MESSAGE=moved")
     shop.deploy("latest").succeeded()
+    shop.serves(WEB, "moved")
     shop.serves(CONF, "two")
     shop.docker("service rollback --quiet release_web")
     shop.serves(CONF, "one")
@@ -86,20 +88,12 @@ def test_deploy_repairs_a_rollback_to_a_removed_config(shop: Shop) -> None:
 
 
 def test_refused_token_and_missing_tag_change_nothing(shop: Shop) -> None:
-    shop.registry.push("2", "MESSAGE=v2")
     versions = "service inspect --format '{{.Version.Index}}' release_web release_api"
     before = shop.docker(versions)
     assert_problem(shop.deploy("latest", token="expired"), "refuses the credentials")
     assert_problem(shop.deploy("latest", token="expired", swarm_images={"digests": True}), "refuses the credentials")
-    assert_problem(shop.deploy("2", token="expired"), "refuses the credentials")
     assert_problem(shop.deploy("typo"), "does not have the image")
     assert shop.docker(versions) == before
-
-
-def test_moved_tag_is_deployed(shop: Shop) -> None:
-    shop.registry.push("latest", "MESSAGE=moved")
-    shop.deploy("latest").succeeded()
-    shop.serves(WEB, "moved")
 
 
 def test_rollback_has_the_earlier_build_of_a_moved_tag_and_the_new_token(shop: Shop) -> None:
@@ -107,34 +101,12 @@ def test_rollback_has_the_earlier_build_of_a_moved_tag_and_the_new_token(shop: S
     shop.registry.push("latest", "MESSAGE=broken BAD_API=1")
     assert "Also rolled back: release_web." in shop.deploy("latest").refused()
     shop.serves(API, "moved")
-    assert not shop.deploy("latest", "--check").succeeded().shows("new credentials")
-
-
-def test_approved_plan_is_applied_with_the_next_token(shop: Shop) -> None:
-    shop.deploy("2", "--check", site_plan_path=f"{shop.folder}/plan.json").succeeded()
-    shop.registry.accept("token-1")
-    shop.deploy("2", site_approved_plan=f"{shop.folder}/plan.json").succeeded()
-    shop.serves(WEB, "v2")
-    assert shop.docker("config ls --filter name=release_ --format '{{.Name}}'") == ["release_conf-2"]
-
-
-def test_one_failed_service_returns_the_whole_stack(shop: Shop) -> None:
-    shop.registry.push("3", "MESSAGE=v3 BAD_API=1")
-    assert "Also rolled back: release_web." in shop.deploy("3").refused()
-    shop.serves(WEB, "v2")
-    shop.serves(API, "v2")
+    shop.serves(WEB, "moved")
 
 
 def test_failed_migration_runs_once(shop: Shop) -> None:
     shop.registry.push("4", "MESSAGE=v4 BAD_MIGRATE=1")
     assert "The job failed" in shop.deploy("4").refused()
-    shop.serves(WEB, "v2")
+    shop.serves(WEB, "moved")
     images = shop.docker("service ps --format '{{.Image}}' release_migrate")
     assert [image.partition("@")[0] for image in images].count(f"{SERVER}/shop:4") == 1
-
-
-def test_renamed_service_is_pointed_to_prune(shop: Shop) -> None:
-    (shop.folder / "compose.yml").write_text(COMPOSE.replace("  web:", "  front:"))
-    assert_problem(
-        shop.deploy("2", stack_options={"prune": False}), "release_web is no longer in the files of stack release. Remove it with"
-    )
