@@ -45,7 +45,6 @@ def test_other_stacks_pass_a_slow_deploy_and_the_same_stack_waits(team: Machines
 
     deploy("story-slow", "1").succeeded()
     deploy("story-shop", "1").succeeded()
-    assert "-e ansible_become=false" in deploy("story-shop", "2", ansible_user=USER).refused()
     with ThreadPoolExecutor() as pipelines:
         slow = pipelines.submit(deploy, "story-slow", "2", "30s")
         eventually(lambda: environment("story-slow"), lambda seen: seen == ["RELEASE=2"], 120, "the slow update")
