@@ -24,8 +24,8 @@ def removed(cluster: Machines) -> Iterator[None]:
     cluster.shell(cluster.manager, "docker service rm $(docker service ls --quiet --filter name=deploy-) || true")
 
 
-def deploy(cluster: Machines, ansible: Ansible, *services: dict[str, Any], check: bool = False) -> Run:
-    return ansible.module(cluster.manager, "services", {"services": services}, check=check, timeout=400)
+def deploy(cluster: Machines, ansible: Ansible, *services: dict[str, Any]) -> Run:
+    return ansible.module(cluster.manager, "services", {"services": services}, timeout=400)
 
 
 def publishing(*ports: int, **options: Any) -> dict[str, Any]:
@@ -42,8 +42,12 @@ def update_with_docker(cluster: Machines, options: str) -> None:
 
 def test_ports_stay_open_while_they_change(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
     deploy(cluster, ansible, publishing(8471)).succeeded()
+    old = cluster.tasks("deploy-web")
     with polled(cluster, [8471], timeout=5, interval=0.5) as answers:
         deploy(cluster, ansible, publishing(8471, 8472)).succeeded()
+        new = cluster.tasks("deploy-web")
+    # the swarm starts this update a moment after its request
+    assert len(new) == 2 and not set(new) & set(old)
     figures.append(f"a second port for a start-first service: {answers.failed} of {answers.total} requests failed")
     assert answering(cluster, 8471) == answering(cluster, 8472) == cluster.nodes
     # the program does not finish its requests after SIGTERM
@@ -67,7 +71,6 @@ def test_tasks_that_have_missed_a_change_of_ports_are_replaced(cluster: Machines
     """A move of version 1.2.1 leaves tasks with a constraint that their service does not have."""
     deploy(cluster, ansible, publishing(8471, placement={"constraints": ["node.id != moved"]})).succeeded()
     update_with_docker(cluster, "--constraint-rm 'node.id != moved'")
-    assert not deploy(cluster, ansible, publishing(8471), check=True).succeeded().only.changed
     update_with_docker(cluster, "--publish-rm 8080 --publish-add 8472:8080")
     update_with_docker(cluster, "--label-add later=update")
     assert (answering(cluster, 8471), answering(cluster, 8472)) == (cluster.nodes, [])

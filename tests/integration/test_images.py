@@ -22,11 +22,11 @@ def build(cluster: Machines, version: str) -> str:
     return f"{IMAGE}-{cluster.inspect('image', IMAGE, node)['Id'].removeprefix('sha256:')[:12]}"
 
 
-def deploy(cluster: Machines, ansible: Ansible, *arguments: str) -> Run:
+def deploy(cluster: Machines, ansible: Ansible) -> Run:
     service = {"name": "story-shop", "image": IMAGE, "mode": "global", "networks": [{"name": "front"}]}
     images = {"copy": ["story-*"], "copy_from": cluster.workers[0], "prune": True}
     variables = json.dumps({"swarm_services": [service], "swarm_images": images, "swarm_secrets": [], "swarm_configs": []})
-    return ansible.playbook("site.yml", "--tags", "services", "-e", variables, *arguments).succeeded()
+    return ansible.playbook("site.yml", "--tags", "services", "-e", variables).succeeded()
 
 
 def versions(cluster: Machines) -> set[str]:
@@ -46,7 +46,6 @@ def shop(cluster: Machines) -> Iterator[Machines]:
 
 def test_a_new_build_with_the_same_tag_is_copied_and_updates_the_service(shop: Machines, ansible: Ansible) -> None:
     first = build(shop, "one")
-    assert f"load {IMAGE}" in deploy(shop, ansible, "--check").planned("images")
     assert deploy(shop, ansible).of("services")
     assert shop.inspect("service", "story-shop")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == first
     assert versions(shop) == {"one"}

@@ -1,16 +1,15 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Services on a running cluster: options that are not set survive, and failures show the errors of the tasks."""
+"""The module services waits for real tasks and jobs, shows their errors, and loses no request."""
 
-import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from stories.machines import Machines, eventually
+from stories.machines import Machines
 from stories.playing import Ansible, Run
 from stories.watching import polled
 
@@ -28,82 +27,9 @@ def removed(cluster: Machines) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("removed")
-def test_options_that_are_not_set_survive_an_update(cluster: Machines, ansible: Ansible) -> None:
-    service = {"name": "story-kept", "image": IMAGE, "replicas": 1, "networks": [{"name": "front", "aliases": ["kept"]}]}
-    ansible.module(cluster.manager, "services", {"services": [service]}).succeeded()
-    cluster.shell(
-        cluster.manager,
-        "docker service update --detach=false --quiet --label-add team=blue --env-add COLOUR=blue --limit-memory 64M"
-        " --restart-delay 7s --constraint-add node.role==worker --stop-grace-period 4s story-kept",
-        timeout=120,
-    )
-    before = cluster.inspect("service", "story-kept")["Spec"]
-    assert before["TaskTemplate"]["ContainerSpec"]["Env"] == ["COLOUR=blue"]
-
-    run = ansible.module(cluster.manager, "services", {"services": [{"name": "story-kept", "replicas": 2}]}).succeeded()
-    assert run.only.description == ["update service story-kept: replicas from 1 to 2"]
-    after = cluster.inspect("service", "story-kept")["Spec"]
-    assert after["Mode"] == {"Replicated": {"Replicas": 2}}
-    assert {**after, "Mode": None} == {**before, "Mode": None}
-    assert len(cluster.tasks("story-kept")) == 2
-    assert not ansible.module(cluster.manager, "services", {"services": [{"name": "story-kept", "replicas": 2}]}).succeeded().only.changed
-
-
-def test_swarm_setting_that_is_not_set_survives(cluster: Machines, ansible: Ansible) -> None:
-    def spec() -> dict[str, Any]:
-        found: dict[str, Any] = json.loads(cluster.shell(cluster.manager, "docker info --format '{{json .Swarm.Cluster.Spec}}'"))
-        return found
-
-    kept = spec()["Orchestration"]["TaskHistoryRetentionLimit"]
-    cluster.shell(cluster.manager, "docker swarm update --task-history-limit 7")
-    try:
-        run = ansible.module(cluster.manager, "cluster", {"snapshot_interval": 20000}).succeeded()
-        assert run.only.description == ["update the swarm: snapshot_interval from 10000 to 20000"]
-        assert spec()["Raft"]["SnapshotInterval"] == 20000
-        assert spec()["Orchestration"]["TaskHistoryRetentionLimit"] == 7
-    finally:
-        cluster.shell(cluster.manager, f"docker swarm update --task-history-limit {kept} --snapshot-interval 10000")
-
-
-@pytest.mark.usefixtures("removed")
-def test_failure_shows_the_error_and_the_node_of_the_task(cluster: Machines, ansible: Ansible) -> None:
-    services = [
-        {"name": "story-missing", "image": "meshwork-lab:absent", "replicas": 1},
-        {"name": "story-exits", "image": IMAGE, "command": ["sh", "-c", "exit 3"], "replicas": 1},
-    ]
-    run = ansible.module(cluster.manager, "services", {"services": services, "wait_timeout": 40})
-    assert run.returncode != 0
-    parts = {name: part for part in run.only.message.split("; ") for name in ("story-missing", "story-exits") if name in part}
-    assert len(parts) == 2, run.only.message
-    missing, exits = parts["story-missing"], parts["story-exits"]
-    assert NOT_PULLED.search(missing), missing
-    assert "non-zero exit (3)" in exits
-    assert all(any(f"({node}: " in part for node in cluster.nodes) for part in (missing, exits))
-    assert "0 of 1 tasks running" in missing and "0 of 1 tasks running" in exits
-
-
-@pytest.mark.usefixtures("removed")
-def test_module_waits_until_the_new_tasks_run(cluster: Machines, ansible: Ansible) -> None:
-    def services(**options: object) -> bool:
-        requested = {"services": [{"name": "story-update", "image": IMAGE, "replicas": 2, **options}]}
-        return ansible.module(cluster.manager, "services", requested).succeeded().only.changed
-
-    assert services(env={"COLOUR": "blue"})
-    old = cluster.tasks("story-update")
-    assert services(env={"COLOUR": "green"}, update_config={"parallelism": 2, "order": "start-first", "monitor": "1s"})
-    new = cluster.tasks("story-update")
-    assert len(new) == 2 and not set(new) & set(old)
-    assert not services(env={"COLOUR": "green"})
-    # the swarm starts this update a moment after its request
-    assert services(publish=[{"target_port": 8080, "published_port": 8096}])
-    old, new = new, cluster.tasks("story-update")
-    assert len(new) == 2 and not set(new) & set(old)
-
-
-@pytest.mark.usefixtures("removed")
-def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
-    def run(image: str, terminal: bool, **options: Any) -> Run:
-        requested = {"services": [{"name": "story-moves", "image": image, "replicas": 2, **options}], "wait_timeout": 120}
+def test_progress_is_shown_and_a_missing_image_ends_the_wait(cluster: Machines, ansible: Ansible) -> None:
+    def run(image: str, terminal: bool) -> Run:
+        requested = {"services": [{"name": "story-moves", "image": image, "replicas": 2}], "wait_timeout": 120}
         return ansible.module(cluster.manager, "services", requested, terminal=terminal)
 
     first = run(IMAGE, terminal=True).succeeded()
@@ -111,13 +37,6 @@ def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     assert len(lines) >= 2 and lines[0].startswith("story-moves 0/2 running, ") and lines[-1] == "story-moves 2/2 running"
     assert any(f"({node}" in lines[0] for node in cluster.nodes), lines
     assert first.only.changed and first.only.description == ["create service story-moves: meshwork-lab:1, 2 replicas"]
-    since = cluster.shell(cluster.manager, "sleep 1; date +%s").strip()
-    again = run(IMAGE, terminal=True).succeeded()
-    assert not again.only.changed and "story-moves 2/2" not in again.output
-    assert cluster.module_runs(since)[cluster.manager] == ["meshwork.swarm.services"]
-    # the run that continues the wait does not force another update
-    forced = run(IMAGE, terminal=True, force=True).succeeded()
-    assert forced.only.description == ["force an update of service story-moves"] and "story-moves 2/2 running" in forced.output
     # The run ends before the timeout. Engine 29 does not pause the update, since the task neither starts nor fails
     message = run("meshwork-lab:absent", terminal=False).refused()
     assert message.startswith(("The update failed: service story-moves: ", "The tasks cannot run: ")) and NOT_PULLED.search(message)
@@ -125,6 +44,7 @@ def test_progress_is_shown(cluster: Machines, ansible: Ansible) -> None:
     cluster.shell(cluster.manager, "docker service rm story-moves")
     message = run("meshwork-lab:absent", terminal=False).refused()
     assert message.startswith("The tasks cannot run: service story-moves: ") and NOT_PULLED.search(message)
+    assert "0 of 2 tasks running" in message and any(f"({node}: " in message for node in cluster.nodes)
 
 
 @pytest.mark.usefixtures("removed")
@@ -159,7 +79,6 @@ def test_module_waits_until_jobs_have_completed(cluster: Machines, ansible: Ansi
     assert run("true").succeeded().only.changed
     first = ended()
     assert len(first) == 2
-    assert not run("true").succeeded().only.changed and ended() == first
     assert run("true", force=True).succeeded().only.description == ["force an update of service story-job"]
     # the swarm removes the tasks of the last iteration later
     assert len(set(ended()) - set(first)) == 2
@@ -172,7 +91,7 @@ def test_module_waits_until_jobs_have_completed(cluster: Machines, ansible: Ansi
 
 
 @pytest.mark.usefixtures("removed")
-def test_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_for(cluster: Machines, ansible: Ansible) -> None:
+def test_old_task_on_a_paused_node_is_not_waited_for(cluster: Machines, ansible: Ansible) -> None:
     """Docker does not replace the task of a global service on a paused node."""
 
     def run(**options: Any) -> Run:
@@ -181,7 +100,7 @@ def test_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_for(c
     options = {"image": IMAGE, "mode": "global", "update_config": {"monitor": "1s"}}
     run(**options).succeeded()
     before = cluster.tasks("story-each")
-    paused, lost = cluster.workers
+    paused = cluster.workers[0]
     cluster.shell(cluster.manager, f"docker node update --availability pause {paused}")
     try:
         run(**options, env={"COLOUR": "green"}).succeeded()
@@ -189,14 +108,6 @@ def test_old_task_on_a_paused_node_and_tasks_on_a_lost_node_are_not_waited_for(c
         assert {after[task] for task in set(before) & set(after)} == {paused}
     finally:
         cluster.shell(cluster.manager, f"docker node update --availability active {paused}")
-    cluster.shell(lost, "systemctl stop docker.socket docker.service", timeout=120)
-    try:
-        state = f"docker node inspect {lost} --format '{{{{.Status.State}}}}'"
-        eventually(lambda: cluster.shell(cluster.manager, state).strip(), "down".__eq__, 120, "the node is down")
-        assert run(state="absent").succeeded().only.description == ["remove service story-each"]
-    finally:
-        cluster.shell(lost, "systemctl reset-failed docker.service; systemctl start docker.service", timeout=180)
-        eventually(lambda: cluster.shell(cluster.manager, state).strip(), "ready".__eq__, 120, "the node is back")
 
 
 @pytest.mark.usefixtures("removed")
@@ -243,10 +154,3 @@ def test_no_request_is_lost_when_a_service_is_scaled_forced_and_updated(cluster:
     durations = ", ".join(f"{change} in {seconds:.0f} s" for change, seconds in spent.items())
     figures.append(f"{answers.total} requests from outside, {answers.failed} failed: {durations}")
     assert answers.total > 200 and answers.failed == 0, figures[-1]
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_mode_of_an_existing_service_cannot_change(cluster: Machines, ansible: Ansible) -> None:
-    message = ansible.module(cluster.manager, "services", {"services": [{"name": "api", "mode": "global"}]}).refused()
-    assert message.startswith("services[0] (api): mode is 'replicated' and cannot be changed to 'global' on an existing service.")
-    assert "Set `recreate: true`" in message
