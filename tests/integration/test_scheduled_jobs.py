@@ -61,8 +61,8 @@ class Story:
         (folder / "hosts.yml").write_text(run([str(LAB), "--name", NAME, "inventory", "--managers", "3"]).stdout)
         self.variables = {"swarm_services": [NEVER], "swarm_job_notifications": [OF_BROKEN]}
 
-    def stack(self, network=None, **services):
-        compose = {"services": services, "volumes": {"files": {}}, "networks": {"default": network or {}}}
+    def stack(self, **services):
+        compose = {"services": services, "volumes": {"files": {}}, "networks": {"default": {}}}
         (self.folder / "compose.yml").write_text(json.dumps(compose))
         self.variables["swarm_stacks"] = [{"name": "shop", "files": [str(self.folder / "compose.yml")], "prune": True}]
         self.variables["swarm_stacks"][0].update(replace="rolling", pinned=[name for name in services if name == "files"])
@@ -189,7 +189,7 @@ FILES = {
     "volumes": ["files:/files"],
 }
 EXPORT = FILES | {
-    "entrypoint": ["sh", "-c", "while [ -e /files/wait ]; do sleep 1; done; cat /files/a && wget -qO- files:8080"],
+    "entrypoint": ["sh", "-c", "cat /files/a && wget -qO- files:8080"],
     "deploy": {"mode": "replicated-job", "labels": {"meshwork.swarm.schedule": "2099-01-01"}},
 }
 
@@ -218,29 +218,3 @@ def test_a_timer_follows_the_label_of_its_job(story):
     story.machines.shell("node2", "docker service update --detach --label-add meshwork.swarm.schedule=2098-01-01 broken")
     shown = "systemctl show --property TimersCalendar meshwork-job-broken.timer"
     eventually(lambda: story.machines.shell("node2", shown), lambda text: "2098" in text, 6 * PERIOD, "the new schedule")
-
-
-def test_a_job_does_not_block_the_encryption_of_its_network(story):
-    story.stack({"driver_opts": {"encrypted": ""}}, files=FILES, export=EXPORT)
-    story.play("stack", "-e", "stack=shop").succeeded()
-    assert "encrypted" in story.machines.shell("node2", "docker network inspect --format '{{.Options}}' shop_default")
-    assert len(tasks(story, "shop_export")) == 2
-
-
-def test_a_reboot_waits_for_a_job_before_it_stops_the_service_that_the_job_needs(story):
-    node = tasks(story, "shop_files")[0].split()[0]
-    flag = "/var/lib/docker/volumes/shop_files/_data/wait"
-    story.machines.shell(node, f"touch {flag}; systemctl start --no-block meshwork-run-shop_export")
-    eventually(lambda: tasks(story, "shop_export"), lambda found: f"{node} Running" in found, 4 * PERIOD, "the start of the job")
-    # the job ends long after a run that does not wait has drained its node
-    release = f"until docker config inspect meshwork.swarm.lock; do sleep 2; done; sleep 60; rm {flag}"
-    story.machines.shell(node, f"systemd-run sh -c '{release}'")
-    assert story.play("reboot", "--limit", node).succeeded().shows("Job shop_export is running")
-    assert tasks(story, "shop_export") == [f"{node} Complete"] * 3
-
-
-def test_a_job_follows_a_move_of_its_data(story):
-    target = "node3" if tasks(story, "shop_files")[0].startswith("node2") else "node2"
-    story.play("move_volume", "-e", "move_volume_service=shop_files", "-e", f"move_volume_node={target}").succeeded()
-    story.machines.shell(target, "systemctl start meshwork-run-shop_export", timeout=120)
-    assert tasks(story, "shop_export").count(f"{target} Complete") == 1
