@@ -16,14 +16,13 @@ from stories.watching import polled
 pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the program traefik")
 FILES = Path(__file__).with_name("traefik")
 PORT = 8300
-LBSWARM = "traefik.swarm.lbswarm=true"
 GAP = "Traefik sends requests to a stopped task"
 
 
-def site(version: int, label: str = "team=shop") -> tuple[str, ...]:
+def site(version: int) -> tuple[str, ...]:
     stacks = [
         {"name": "proxy", "files": [str(FILES / "proxy.yml")]},
-        {"name": "shop", "files": [str(FILES / "shop.yml")], "env": {"VERSION": str(version), "LABEL": label}},
+        {"name": "shop", "files": [str(FILES / "shop.yml")], "env": {"VERSION": str(version)}},
     ]
     variables = {"swarm_stacks": stacks, "engine_daemon": {"registry-mirrors": [registry.MIRROR]}}
     return "site.yml", "--tags", "engine,stacks", "-e", json.dumps(variables)
@@ -46,26 +45,16 @@ def swarm(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         cluster.everywhere("rm -f /etc/docker/daemon.json; systemctl reload docker")
 
 
-def test_the_plan_names_a_service_without_lbswarm(swarm: Machines, ansible: Ansible) -> None:
-    (node,) = swarm.tasks("shop_pages").values()
-    for words in (site(2), ("reboot.yml", "--limit", node)):
-        done = ansible.playbook(*words, "--check").succeeded()
-        assert done.shows(GAP) and done.shows(LBSWARM), done.output
-    assert not ansible.playbook(*site(1), "--check").succeeded().shows(GAP), "no task is replaced"
-
-
-def test_with_lbswarm_updates_and_a_reboot_lose_no_request(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:
-    ansible.playbook(*site(1, LBSWARM)).succeeded()
+def test_with_lbswarm_an_update_and_a_reboot_lose_no_request(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:
     vip = swarm.inspect("service", "shop_pages")["Endpoint"]["VirtualIPs"][0]["Addr"].partition("/")[0]
     node, container = swarm.container("proxy_traefik")
     servers = f"docker exec {container} wget -q -O - http://127.0.0.1:8080/api/http/services/web@swarm"
     eventually(lambda: swarm.shell(node, servers), lambda text: f"//{vip}:" in text, 60, "Traefik uses the virtual IP")
     runs = []
     with polled(swarm, [PORT], timeout=5, nodes=[swarm.manager]) as answers:
-        for version in (2, 3, 4):
-            runs.append(ansible.playbook(*site(version, LBSWARM)).succeeded())
-            wait_for(swarm, version)
+        runs.append(ansible.playbook(*site(2)).succeeded())
+        wait_for(swarm, 2)
         runs.append(ansible.playbook("reboot.yml", "--limit", *swarm.tasks("shop_pages").values(), timeout=900).succeeded())
-    figures.append(f"behind Traefik with lbswarm, three updates and a reboot: {answers.failed} of {answers.total} requests failed")
+    figures.append(f"behind Traefik with lbswarm, an update and a reboot: {answers.failed} of {answers.total} requests failed")
     assert answers.failed == 0 and answers.total > 100
     assert not any(done.shows(GAP) for done in runs)

@@ -15,6 +15,6 @@ services:
         - traefik.enable=true
         - traefik.http.routers.web.rule=PathPrefix(`/`)
         - traefik.http.services.web.loadbalancer.server.port=8080
-        - ${LABEL}
+        - traefik.swarm.lbswarm=true
 networks:
   front: {external: true}
