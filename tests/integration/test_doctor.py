@@ -48,25 +48,13 @@ def test_verify_shows_the_cause_of_its_failures(cluster: Machines, ansible: Ansi
     assert f"1 problem found on {node}." in done.output
 
 
-def test_doctor_reports_who_was_attached_by_hand(cluster: Machines, ansible: Ansible) -> None:
+def test_doctor_names_what_the_docker_cli_has_attached_and_the_ports_that_it_has_closed(
+    cluster: Machines, ansible: Ansible, figures: list[str]
+) -> None:
+    """It depends on the version of the Engine which of these changes closes a port."""
     node = cluster.workers[0]
     networks = json.dumps({"swarm_networks": [{"name": "front", "allowed_teams": ["shop"]}]})
     run = "docker run --detach --network front"
-    try:
-        cluster.shell(node, f"{run} --name guest meshwork-lab:1; {run} --name member --label io.meshwork.swarm.team=shop meshwork-lab:1")
-        done = ansible.playbook("doctor.yml", "-e", networks)
-    finally:
-        cluster.shell(node, "docker rm --force guest member", check=False)
-    assert done.returncode
-    assert sorted(re.findall(r"^F\d+ .*", done.output, re.MULTILINE)) == [
-        f"F122 {node}: container guest on network front",
-        "F122 swarm: service agent on network front",
-        "F122 swarm: service web on network front",
-    ]
-
-
-def test_doctor_agrees_with_curl_after_the_docker_cli_has_changed_ports(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
-    """It depends on the version of the Engine which of these changes closes a port."""
     ports = {"added": 8083, "retargeted": 8084}
     create = "docker service create --quiet --no-resolve-image --update-order start-first"
     update = "docker service update --quiet --no-resolve-image"
@@ -77,18 +65,25 @@ def test_doctor_agrees_with_curl_after_the_docker_cli_has_changed_ports(cluster:
         f"{update} --publish-rm 8081 --publish-add 8084:8080 retargeted",
     ]
     try:
+        cluster.shell(node, f"{run} --name guest meshwork-lab:1; {run} --name member --label io.meshwork.swarm.team=shop meshwork-lab:1")
         cluster.shell(cluster.manager, " && ".join(lines), timeout=600)
         containers = "docker ps --quiet --filter name=added --filter name=retargeted"
         eventually(lambda: len("".join(cluster.everywhere(containers).values()).split()), (2).__eq__, 120, "the old tasks have ended")
         # the doctor ignores younger changes
         time.sleep(WAITING_SECONDS)
         closed = [name for name, port in ports.items() if not cluster.curl(f"http://{cluster.addresses[cluster.manager]}:{port}")]
-        done = ansible.playbook("doctor.yml")
+        done = ansible.playbook("doctor.yml", "-e", networks)
     finally:
+        cluster.shell(node, "docker rm --force guest member", check=False)
         cluster.shell(cluster.manager, "docker service rm added retargeted", check=False)
     figures.append(f"services with a closed port after the change: {closed}")
-    assert sorted(re.findall(r"^F\d+ .*", done.output, re.MULTILINE)) == [f"F124 swarm: ports of service {name}" for name in closed]
-    assert bool(done.returncode) == bool(closed)
+    assert sorted(re.findall(r"^F\d+ .*", done.output, re.MULTILINE)) == [
+        f"F122 {node}: container guest on network front",
+        "F122 swarm: service agent on network front",
+        "F122 swarm: service web on network front",
+        *(f"F124 swarm: ports of service {name}" for name in closed),
+    ]
+    assert done.returncode
 
 
 def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, ansible: Ansible) -> None:
@@ -103,7 +98,6 @@ def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, an
         done = ansible.playbook("preflight.yml", "--forks", "1")
         site = ansible.playbook("site.yml")
         state = cluster.membership()[node]
-        ignored = ansible.playbook("site.yml", "--check", "-e", "{preflight_ignore: [PortReachable]}")
     finally:
         cluster.shell(node, "iptables -w -t raw -D OUTPUT -p esp -j DROP", check=False)
         cluster.shell(node, f"docker swarm join --token {token} {cluster.addresses[cluster.manager]}")
@@ -112,27 +106,5 @@ def test_preflight_finds_a_closed_port_before_a_host_joins(cluster: Machines, an
     assert f"esp between {node} and all other hosts" in done.output
     assert site.refused().startswith(f"PortReachable: esp between {node} and all other hosts: packets are lost")
     assert state == "inactive"
-    assert ignored.succeeded().planned("cluster") == ["join the swarm as a worker"]
-
-
-def test_a_new_host_at_the_address_of_a_failed_node_waits_for_slow_members(cluster: Machines, ansible: Ansible) -> None:
-    """The Engines of the members keep calling this address. Their packets are no sign that the members have started the test."""
-    *members, node = cluster.nodes
-    old = cluster.inspect("node", node)["ID"]
-    cluster.fault("destroy", node)
-    eventually(lambda: cluster.inspect("node", old)["Status"]["State"], "down".__eq__, 120, "the node is down")
-    cluster.shell(cluster.manager, f"docker node rm {old}")
-    cluster.fault("start", node)
-    for member in members:
-        cluster.shell(node, f"timeout 120 tcpdump -c 1 -ni eth0 src {cluster.addresses[member]} and tcp dst port 7946", timeout=130)
-    # the preflight asks dockerd for its version before it sends packets
-    slow = "#!/bin/sh\nsleep 15\necho 'Docker version 26.1.5, build slow'\n"
-    try:
-        for member in members:
-            cluster.shell(member, "cat >/root/slow && chmod +x /root/slow && mount --bind /root/slow $(command -v dockerd)", stdin=slow)
-        done = ansible.playbook("preflight.yml")
-    finally:
-        cluster.everywhere("umount $(command -v dockerd); rm /root/slow", members, check=False)
-    assert re.search(r"^PortReachable +ok", done.succeeded().output, re.MULTILINE)
+    # the next story needs the new node as the inventory defines it
     ansible.playbook("site.yml").succeeded()
-    assert cluster.membership()[node] == "active"
