@@ -154,20 +154,17 @@ def day_two(machines: Machines, story: Story, files: dict[str, str]) -> None:
     story("mend.yml", files["inventory"])
     story("trace.yml", files["inventory"], *options(to="8101", trace_fail=False))
     story("stack.yml", files["inventory"], *options(stack="story", file=files["compose"]))
-    story.message = "first"
-    assert story("service.yml", files["inventory"], *options(service="story-shop")).shows("update service story-shop")
+    story.message = "second"
+    assert story("service.yml", files["changed"], *options(service="story-shop")).shows("update service story-shop")
     eventually(story.answers, lambda answers: len(answers - {None}) == 2, WAIT, "two tasks answer")
     story("scale.yml", *options(scale_services={"story-shop": 1}))
     eventually(story.answers, lambda answers: len(answers - {None}) == 1, WAIT, "one task answers")
     before = story.answers()
-    story("restart.yml", files["inventory"], *options(service="story-shop"))
+    story("restart.yml", files["changed"], *options(service="story-shop"))
     eventually(story.answers, before.isdisjoint, WAIT, "another task answers")
-    story.message = "second"
-    assert story("rollback.yml", files["inventory"], *options(service="story-shop")).shows("roll back service story-shop")
-    assert story("status.yml", files["inventory"]).shows("docker service logs")
     story.message = "first"
-    story("service.yml", files["inventory"], *options(service="story-shop"))
-    story("scale.yml", *options(scale_services={"story-shop": 1}))
+    assert story("rollback.yml", files["changed"], *options(service="story-shop")).shows("roll back service story-shop")
+    assert story("status.yml", files["inventory"]).shows("docker service logs")
     story("edge.yml")
     through_edge = f"--header Host:shop.test http://{machines.addresses[EDGE]}/"
     eventually(lambda: machines.curl(through_edge) or "", lambda answer: answer.endswith("first"), WAIT, "story-shop answers on the edge")
@@ -251,9 +248,7 @@ def played(machines: Machines, ansible: Ansible, bare: None, tmp_path_factory: p
             story.members = list(machines.nodes)
             story("site.yml", files["inventory"])
             story.secrets |= {each.rpartition("-")[2] for each in keys(machines).values()}
-            story.message = "second"
-            story("site.yml", files["changed"])
-            restore_and_move_data(machines, story, files["changed"])
+            restore_and_move_data(machines, story, files["inventory"])
             day_two(machines, story, files)
             remove_and_restore(machines, story, files, folder / "archives")
             yield story
