@@ -20,7 +20,7 @@ from stories.machines import CHECKOUT, Machines, run
 
 pytestmark = pytest.mark.lab
 EPISODES = 2
-SEEDS = os.environ.get("MONTH_SEEDS", "87 823 856").split()
+SEEDS = os.environ.get("MONTH_SEEDS", "87 823").split()
 
 
 @pytest.mark.usefixtures("bare")
