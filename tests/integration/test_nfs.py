@@ -75,6 +75,7 @@ def test_a_share_is_restored_and_the_restore_is_undone(swarm: Machines, ansible:
             ansible.playbook(f"{playbook}.yml", *words, timeout=900).succeeded()
             assert swarm.shell(swarm.manager, f"cat {EXPORT}/rows").strip() == rows
     finally:
-        absent = {"swarm_backups": [{"name": "uploads", "state": "absent"}]}
-        ansible.playbook("site.yml", "--tags", "volume_backups", "-e", json.dumps(absent), timeout=900)
-        swarm.everywhere("rm -rf /var/tmp/uploads /var/lib/meshwork-swarm/backups/uploads")
+        swarm.everywhere(
+            "systemctl disable --now meshwork-backup-uploads.timer; rm -rf /etc/systemd/system/meshwork-*-uploads.* "
+            "/etc/meshwork-swarm/backups/uploads.* /var/lib/meshwork-swarm/backups/uploads /var/tmp/uploads"
+        )

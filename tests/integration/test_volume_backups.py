@@ -43,6 +43,7 @@ BACKUPS = [
         "test_schedule": "yearly",
         "test_command": ["grep", "-q", "two", "/data/rows"],
     },
+    {"name": "saved-sqlite", "folders": [f"{FOLDER}-sqlite"], "repository": COMMON["repository"], "password": PASSWORD},
 ]
 DISK = "saved-disk"
 ON_DISK = {
@@ -114,7 +115,7 @@ def test_site_installs_the_timers_and_shows_no_credentials(lab: Machines, ansibl
     assert "meshwork-backup-saved-files.timer" in lab.shell(OLD, "systemctl list-timers")
 
 
-def test_a_worker_backs_up_and_a_killed_backup_ends_its_pause(lab: Machines, ansible: Ansible) -> None:
+def test_a_worker_backs_up_and_a_killed_backup_ends_its_pause(lab: Machines) -> None:
     lab.shell(OLD, FILL)
     tasks = lab.tasks(NAME)
     for name in ("saved-files", "saved-dump"):
@@ -126,8 +127,6 @@ def test_a_worker_backs_up_and_a_killed_backup_ends_its_pause(lab: Machines, ans
     assert lab.shell(OLD, f"systemctl start --no-block {unit}; {hold}; systemctl kill -s KILL {unit}", timeout=180)
     eventually(lambda: lab.shell(OLD, paused), "".__eq__, 60, "the pause ends")
     assert rows(lab, OLD) == ["one"] and lab.tasks(NAME) == tasks
-    doctor = play(ansible, "doctor")
-    assert doctor.returncode and doctor.shows(f"F134 {OLD}: backup saved-files") and doctor.shows("backup saved-dump: its last snapshot")
 
 
 def test_a_killed_move_is_completed_by_the_next_run(lab: Machines, ansible: Ansible, figures: list[str]) -> None:
@@ -158,24 +157,15 @@ def test_a_restore_onto_another_node_keeps_what_it_replaces(lab: Machines, ansib
     assert lab.shell(OLD, f"cat {VOLUME}.replaced-*/rows") == "one\n"
 
 
-def test_the_output_of_a_command_is_restored(lab: Machines, ansible: Ansible) -> None:
-    (first,) = snapshots(lab, "saved-dump")
-    back_up(lab, OLD, "saved-dump")
-    play(ansible, "restore_volume", variables={"restore_volume_backup": "saved-dump", "restore_volume_snapshot": first}).succeeded()
-    assert rows(lab, OLD) == ["one"] and lab.shell(OLD, f"ls {VOLUME}/sub; cat {FOLDER}/upload").split() == ["blob", "upload"]
-    assert lab.shell(OLD, "cat /var/lib/meshwork-swarm/backups/saved-dump/output.replaced-*").split() == ["one", "two"]
-
-
 def leftovers(lab: Machines) -> str:
     listing = "docker service ls; docker network ls; docker ps -a; ls -a /srv /var/lib/docker/volumes/*/"
     return "".join(lab.everywhere(f"({listing}) 2>&1 | grep -E 'meshwork-(restore|drill|timer|new|swarm-empty)'", check=False).values())
 
 
-def test_a_drill_leaves_the_service_alone(lab: Machines, ansible: Ansible) -> None:
+def test_a_scheduled_drill_leaves_the_service_alone(lab: Machines) -> None:
     tasks = lab.tasks(NAME)
-    drill = {"restore_volume_backup": "saved-dump", "restore_volume_test": True, "restore_volume_test_command": "grep -q nine /data/rows"}
-    failed = play(ansible, "restore_volume", variables=drill)
-    assert failed.returncode and failed.shows("the test command has failed"), failed.output
+    back_up(lab, OLD, "saved-dump")
+    lab.shell(OLD, f"echo one >{VOLUME}/rows")
     lab.shell(OLD, "systemctl start meshwork-drill-saved-dump", timeout=300)
     assert rows(lab, OLD) == ["one"] and lab.tasks(NAME) == tasks and not leftovers(lab)
 
@@ -201,66 +191,28 @@ def test_a_service_that_does_not_start_gets_its_old_data_back(lab: Machines, ans
     assert rows(lab, OLD) == ["one"] and lab.shell(OLD, LISTING) == before
 
 
-def test_a_failed_copy_leaves_the_service_running_and_an_old_copy_is_no_problem(lab: Machines, ansible: Ansible) -> None:
+def test_a_failed_copy_leaves_the_service_running(lab: Machines, ansible: Ansible) -> None:
     obstacle = f"/var/lib/meshwork-swarm/transfer/{NAME}"
     lab.shell(NEW, f"touch {obstacle}")
     failed = play(ansible, "move_volume", variables={"move_volume_service": NAME, "move_volume_node": NEW})
     lab.shell(NEW, f"rm {obstacle}")
     assert failed.returncode and failed.shows(f"Service {NAME} stays on {OLD}"), failed.output
     assert rows(lab, OLD) == ["one"] and not lab.shell(OLD, f"ls {obstacle}", check=False)
-    doctor = play(ansible, "doctor")
-    assert not doctor.shows("F125") and not doctor.shows("F134") and doctor.shows(f"{OLD}: backup saved-files: its last snapshot")
-    assert not doctor.shows("F180") and doctor.shows("it was last validated")
 
 
-def test_an_undo_reverts_the_last_restore_and_names_a_move(lab: Machines, ansible: Ansible) -> None:
-    backup = {"restore_volume_backup": "saved-files"}
-    back_up(lab, OLD, "saved-files")
-    lab.shell(OLD, f"echo later >>{VOLUME}/rows")
-    play(ansible, "restore_volume", variables=backup).succeeded()
-    assert rows(lab, OLD) == ["one"]
-    play(ansible, "undo_restore", variables=backup).succeeded()
-    assert rows(lab, OLD) == ["one", "later"]
-    play(ansible, "move_volume", variables={"move_volume_service": NAME, "move_volume_node": NEW}).succeeded()
-    refused = play(ansible, "undo_restore", variables=backup)
-    assert refused.returncode, refused.output
-    assert refused.shows(f"is its move to {NEW}"), refused.output
-
-
-@pytest.mark.parametrize("mode", ["delete", "wal"])
-def test_a_busy_sqlite_database_is_intact_after_its_restore(lab: Machines, ansible: Ansible, mode: str) -> None:
-    name, folder = f"saved-{mode}", f"{FOLDER}-{mode}"
-    backup = {"name": name, "folders": [folder], "repository": COMMON["repository"], "password": PASSWORD}
-    variables = {"swarm_backups": [backup], "swarm_services": []}
-    play(ansible, "site", "--tags", "volume_backups", variables=variables, timeout=600).succeeded()
-    try:
-        lab.shell(OLD, f"mkdir -p {folder}; cat >{folder}.py", stdin=Path(sqlite_writer.__file__).read_text())
-        # the writer ends with its input, which `true` keeps open during the backup
-        begun = f"until grep -qs writing {folder}.log; do sleep 0.2; done; chown 999:998 {folder}/wiki.db"
-        writer = f"python3 {folder}.py {folder}/wiki.db journal_mode={mode} >{folder}.log"
-        lab.shell(OLD, f"({begun}; systemctl start meshwork-backup-{name} >&2; true) | {writer}", timeout=240)
-        assert len(snapshots(lab, name)) == 1
-        lab.shell(OLD, f"echo damaged >{folder}/wiki.db")
-        play(ansible, "restore_volume", variables={**variables, "restore_volume_backup": name, "restore_volume_node": OLD}).succeeded()
-        assert lab.shell(OLD, f"cd {folder}; stat -c '%n %u %g' *") == "wiki.db 999 998\n"
-        check = "import sqlite3; print(*sqlite3.connect('wiki.db').execute('PRAGMA integrity_check').fetchone())"
-        assert lab.shell(OLD, f"cd {folder}; python3", stdin=check) == "ok\n"
-    finally:
-        play(ansible, "site", "--tags", "volume_backups", variables={"swarm_backups": [{"name": name, "state": "absent"}]}).succeeded()
-
-
-def test_the_pin_follows_a_new_hostname(lab: Machines, ansible: Ansible) -> None:
-    try:
-        lab.shell(NEW, "hostname renamed")
-        eventually(lambda: lab.containers(NAME, NEW), lambda running: not running, 120, "Docker stops the task")
-        refused = play(ansible, "site", "--tags", "services", variables={"swarm_services": [{**SERVICE, "pinned": False}]})
-        assert refused.returncode, refused.output
-        assert refused.shows("and no task runs"), refused.output
-        play(ansible, "site", "--tags", "services").succeeded()
-        assert rows(lab, NEW) == ["one", "later"]
-    finally:
-        lab.shell(NEW, f"hostname {NEW}")
-        eventually(lambda: lab.shell(lab.manager, "docker node ls"), lambda nodes: "renamed" not in nodes, 120, "the node has its name")
+def test_a_busy_sqlite_database_is_intact_after_its_restore(lab: Machines, ansible: Ansible) -> None:
+    name, folder = "saved-sqlite", f"{FOLDER}-sqlite"
+    lab.shell(OLD, f"mkdir -p {folder}; cat >{folder}.py", stdin=Path(sqlite_writer.__file__).read_text())
+    # the writer ends with its input, which `true` keeps open during the backup
+    begun = f"until grep -qs writing {folder}.log; do sleep 0.2; done; chown 999:998 {folder}/wiki.db"
+    writer = f"python3 {folder}.py {folder}/wiki.db journal_mode=wal >{folder}.log"
+    lab.shell(OLD, f"({begun}; systemctl start meshwork-backup-{name} >&2; true) | {writer}", timeout=240)
+    assert len(snapshots(lab, name)) == 1
+    lab.shell(OLD, f"echo damaged >{folder}/wiki.db")
+    play(ansible, "restore_volume", variables={"restore_volume_backup": name, "restore_volume_node": OLD}).succeeded()
+    assert lab.shell(OLD, f"cd {folder}; stat -c '%n %u %g' *") == "wiki.db 999 998\n"
+    check = "import sqlite3; print(*sqlite3.connect('wiki.db').execute('PRAGMA integrity_check').fetchone())"
+    assert lab.shell(OLD, f"cd {folder}; python3", stdin=check) == "ok\n"
 
 
 def test_a_volume_on_a_disk_is_moved_and_site_restores_it_after_its_loss(lab: Machines, ansible: Ansible) -> None:

@@ -220,6 +220,7 @@ def test_the_snapshot_of_an_abandoned_copy_is_not_that_of_the_service():
         ({"test_error": "check", "repository_error": "pack 1a"}, ["F181"], "pack 1a"),
         ({"unrestored": "e8e474ba"}, ["F182"], "has snapshot e8e474ba of earlier data"),
         ({"second_writer": "e8e474ba"}, ["F184"], "most recently snapshot e8e474ba"),
+        ({"error": "it was interrupted (signal)", "last_attempt": 6}, ["F134"], "its last run has failed"),
         ({"obstacle": "no mariadb-dump"}, ["F134"], "no mariadb-dump"),
         ({"restore_only": True}, [], "saves nothing"),
         ({"warning": "does not mount"}, ["F183"], "does not mount"),
