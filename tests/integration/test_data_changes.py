@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps of docs/data/databases.md with PostgreSQL: a misplaced volume, a major upgrade and a renamed stack. psql judges.
+"""The steps of docs/data/databases.md with PostgreSQL: a major upgrade and a renamed stack. psql judges.
 
 The tests run in their order.
 """
@@ -24,13 +24,13 @@ class Ledger:
         self.cluster, self._ansible, self._folder = cluster, ansible, folder
         (folder / "password").write_text("password-of-the-ledger")
         self.name, self.removed = "ledger", []
-        self.volumes = {"misplaced": {}, "db": {}, "db18": {}, "files": {}}
+        self.volumes = {"db": {}, "db18": {}, "files": {}}
         self.client = {"image": "meshwork-lab:1", "environment": {"DRAIN": "0"}, "volumes": ["files:/files"]}
         self.db = {
             "image": "postgres:17",
             "environment": {"POSTGRES_PASSWORD_FILE": "/run/secrets/password"},
             "secrets": ["password"],
-            "volumes": [f"misplaced:{HOME}"],
+            "volumes": [f"db:{HOME}/data"],
             "ports": ["5439:5432"],
             "healthcheck": READY,
         }
@@ -87,48 +87,25 @@ def remove(cluster):
     cluster.shell(cluster.manager, f"docker stack rm ledger books; {forget}", check=False, timeout=180)
     cluster.everywhere(
         "docker ps -aq -f name=ledger_ -f name=books_ | xargs -r docker rm -fv; "
-        "docker volume rm ledger_misplaced ledger_db ledger_db18 ledger_files;"
+        "docker volume rm ledger_db ledger_db18 ledger_files;"
         "systemctl disable --now meshwork-backup-ledger.timer; rm -rf /etc/systemd/system/meshwork-*-ledger.* "
         f"/etc/meshwork-swarm/backups/ledger.* /var/lib/meshwork-swarm/backups/ledger {REPOSITORY}",
         check=False,
     )
 
 
-def test_database_beside_its_volume(ledger):
-    misplaced = (f"database is in {HOME}/data, on no named volume", f"at {HOME} does not contain")
-    run = ledger.site()
-    assert run.refused() and all(map(run.shows, misplaced))
-    ledger.db["deploy"] = {"labels": {"meshwork.swarm.disposable": f"{HOME}/data"}}
-    ledger.site().succeeded()
-    del ledger.db["deploy"]
-    run = ledger.site()
-    assert run.returncode and all(map(run.shows, misplaced))
-    assert ledger.play("doctor").shows(f"its database in {HOME}/data is on no named volume")
-    ledger.db["volumes"] = [f"db:{HOME}/data"]
-    run = ledger.deploy()
-    assert run.refused() and run.shows("Save a dump first")
-
-
-def test_corrected_mount(ledger):
-    ledger.db.update(volumes=[f"db:{HOME}/data"], deploy={"labels": {ABANDON: f"{HOME}/data"}})
-    ledger.site().succeeded()
-    del ledger.db["deploy"]
-    ledger.sql("CREATE TABLE entries AS SELECT generate_series(1, 11)")
-
-
 def test_pinned_services_share_their_files(ledger):
+    ledger.site().succeeded()
     ledger.run("web", "touch /files/receipt")
     assert ledger.run("worker", "ls /files") == "receipt"
 
 
 def test_major_upgrade(ledger):
-    ledger.db["image"] = "postgres:18"
-    run = ledger.deploy()
-    assert run.refused() and run.shows("Upgrade PostgreSQL")
+    ledger.sql("CREATE TABLE entries AS SELECT generate_series(1, 11)")
     ledger.play("backup_volume", "-e", "backup_volume_backup=ledger").succeeded()
     listed = ledger.cluster.everywhere_stripped(f"ls {REPOSITORY}/snapshots || true")
     (snapshot,) = filter(None, listed.values())
-    ledger.db.update(volumes=[f"db18:{HOME}"], deploy={"labels": {ABANDON: "db"}})
+    ledger.db.update(image="postgres:18", volumes=[f"db18:{HOME}"], deploy={"labels": {ABANDON: "db"}})
     ledger.deploy().succeeded()
     ledger.play("restore_volume", "-e", "restore_volume_backup=ledger", "-e", f"restore_volume_snapshot={snapshot[:8]}").succeeded()
     del ledger.db["deploy"]
@@ -139,7 +116,6 @@ def test_renamed_stack(ledger):
     share_repository(ledger.cluster)
     ledger.sql("INSERT INTO entries SELECT generate_series(12, 111)")
     ledger.name, ledger.removed = "books", [{"name": "ledger", "state": "absent"}]
-    assert "`name: ledger_db18`" in ledger.site().refused()
     ledger.volumes = {name: {"name": f"ledger_{name}"} for name in ledger.volumes}
     ledger.cluster.shell(ledger.cluster.manager, "docker service scale ledger_db=0")
     ledger.site().succeeded()

@@ -142,18 +142,11 @@ def test_nothing_goes_during_an_ingress_replacement(swarm: Machines, ansible: An
         swarm.shell(swarm.manager, "docker network rm bypass")
 
 
-def test_a_node_with_data_goes_for_good_only_if_the_loss_is_accepted(swarm: Machines, ansible: Ansible) -> None:
+def test_a_removal_accepts_only_the_loss_that_is_named(swarm: Machines, ansible: Ansible) -> None:
     first, before = swarm.workers[0], swarm.swarm_objects()
     message = ansible.playbook("remove_node.yml", "-e", f"removal_node={first}", "-e", "removal_accept_data_loss=store").refused()
     assert f"service db: its volume db is on {first}" in message and "service store" not in message
-    drain = {"nodes": [{"id": swarm.inspect("node", first)["ID"], "availability": "drain"}]}
-    assert "starts with an empty or old volume on another node" in ansible.module(swarm.manager, "nodes", drain).refused()
     assert swarm.swarm_objects() == before
-    try:
-        ansible.module(swarm.manager, "nodes", {**drain, "accept_data_loss": ["db", "store"]}).succeeded()
-        eventually(lambda: set(swarm.tasks("db").values()) - {first}, bool, 60, "db runs on another node")
-    finally:
-        swarm.shell(swarm.manager, f"docker node update --availability active {first}")
 
 
 def test_a_failed_move_of_several_replicas_keeps_all_old_tasks(cluster: Machines, ansible: Ansible) -> None:

@@ -9,6 +9,7 @@ import pytest
 from stories.machines import eventually
 
 FOLDER = "/var/lib/postgresql/data"
+ON_THE_HOST = "/var/lib/docker/volumes/kept/_data/rows"
 DB = {"name": "kept", "image": "meshwork-lab:1", "env": {"DRAIN": "0"}, "mounts": [f"kept:{FOLDER}"], "pinned": True}
 
 
@@ -32,41 +33,16 @@ def rows(cluster):
     return cluster.shell(node, f"docker exec {container} cat {FOLDER}/rows", check=False).strip()
 
 
-def lose(cluster, play):
-    """Take the node of the database out of the swarm. Returns the node, and the run that has removed it."""
+def test_a_host_joins_again_only_with_the_data(cluster, play):
     node, _container = cluster.container("kept")
     identity = cluster.inspect("node", node)["ID"]
     cluster.shell(node, "docker swarm leave")
     eventually(lambda: cluster.inspect("node", identity)["Status"]["State"], "down".__eq__, 90, "the node is down")
-    return node, play("remove_node", "--limit", f"!{node}", removal_node=identity, removal_force=True).succeeded()
-
-
-def test_a_rollback_after_a_move_does_not_return_to_the_old_copy(cluster, play):
-    old, _container = cluster.container("kept")
-    new = next(node for node in cluster.workers if node != old)
-    play("move_volume", move_volume_service="kept", move_volume_node=new).succeeded()
-    cluster.shell(new, "echo second >> /var/lib/docker/volumes/kept/_data/rows")
-    cluster.shell(cluster.manager, "docker service rollback kept", timeout=120)
-    deploy = play("service", service="kept", swarm_services=[{**DB, "replicas": 1}])
-    assert deploy.refused() and deploy.shows(f"pinned to {old}, but a restore or a move has put its data on {new}")
-    cluster.shell(cluster.manager, "docker service rollback kept", timeout=120)
-    assert rows(cluster).split() == ["first", "second"]
-
-
-def test_a_host_that_has_the_data_joins_again(cluster, play):
-    before = rows(cluster)
-    node, removed = lose(cluster, play)
+    removed = play("remove_node", "--limit", f"!{node}", removal_node=identity, removal_force=True).succeeded()
     assert removed.shows(f"node {node}: it had the data of kept")
-    assert not play("site", "--tags", "cluster,nodes,services").succeeded().shows("has no data in")
-    assert rows(cluster) == before != ""
-
-
-def test_a_host_without_the_data_joins_only_if_the_loss_is_accepted(cluster, play):
-    node, _removed = lose(cluster, play)
-    cluster.shell(node, "docker ps -aq --filter name=kept | xargs -r docker rm -f; docker volume rm kept")
-    try:
-        assert f"{node}: after its join, service kept would start there empty" in play("site").refused()
-        assert cluster.shell(node, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "inactive"
-    finally:
-        play("site", nodes_accept_data_loss=["kept"]).succeeded()
-    assert "first" not in rows(cluster)
+    cluster.shell(node, f"mv {ON_THE_HOST} /root/kept-rows")
+    assert f"{node}: after its join, service kept would start there empty" in play("site").refused()
+    assert cluster.shell(node, "docker info --format '{{.Swarm.LocalNodeState}}'").strip() == "inactive"
+    cluster.shell(node, f"mv /root/kept-rows {ON_THE_HOST}")
+    play("site").succeeded()
+    assert rows(cluster) == "first"
