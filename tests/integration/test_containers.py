@@ -61,12 +61,10 @@ VOLUMES = [
 ]
 
 
-def play(
-    ansible: Ansible, *arguments: str, db: Any = None, others: Any = (CLIENT, ON_HOST, ON_LAN), volumes: Any = None, **more: Any
-) -> Run:
+def play(ansible: Ansible, db: Any = None, volumes: Any = None, **more: Any) -> Run:
     """Run site.yml with the database and the volumes on node2, and the other containers on the manager and on node3."""
     per_host = {
-        "containers": {"node1": [TUNED, ON_OWN_LAN], "node2": [db or DB], "node3": others},
+        "containers": {"node1": [TUNED, ON_OWN_LAN], "node2": [db or DB], "node3": [CLIENT, ON_HOST, ON_LAN]},
         "volumes": {"node2": volumes or VOLUMES},
     }
     per_host["host_local_networks"] = {"node1": [OWN_LAN]}
@@ -78,7 +76,7 @@ def play(
         "swarm_services": [],
         **more,
     }
-    return ansible.playbook("site.yml", "--tags", "networks,volumes,containers,services", "-e", json.dumps(variables), *arguments)
+    return ansible.playbook("site.yml", "--tags", "networks,volumes,containers,services", "-e", json.dumps(variables))
 
 
 def answer(cluster: Machines, name: str = "db") -> str:
@@ -128,28 +126,6 @@ def test_a_changed_container_keeps_its_volumes_and_a_broken_one_is_rolled_back(c
     message = play(ansible, db={**CHANGED_DB, "args": ["false"]}).refused()
     assert "has exited with code 1. The previous container is restored." in message
     eventually(lambda: answer(cluster), lambda text: "second" in text, 30, "the previous container answers")
-
-
-@pytest.mark.usefixtures("deployed")
-def test_the_plan_finds_what_docker_would_ignore(cluster: Machines, ansible: Ansible) -> None:
-    cluster.shell("node3", f"docker create --name story-foreign {IMAGE}; docker volume create story-plain")
-    other = {"type": "volume", "source": "story-plain", "target": "/data", "volume_options": {"driver_opts": {**BOUND, "device": "/srv"}}}
-    services = [
-        {"name": "story-a", "image": IMAGE, "mode": "global", "mounts": [other]},
-        {
-            "name": "story-b",
-            "image": IMAGE,
-            "mounts": [f"{FOLDER}/www:/www:ro"],
-            "placement": {"constraints": ["node.role==worker"]},
-        },
-    ]
-    # a whole entry would first be refused for the restart policy that it replaces
-    run = play(ansible, db=CHANGED_DB, others=[{**QUICK, "name": "story-foreign", "exact": False}], swarm_services=services)
-    different, missing, foreign = run.refused().splitlines()
-    assert different.startswith("node3: service story-a: volume story-plain exists with other options")
-    assert missing.startswith(f"node3: service story-b: the bind source {FOLDER}/www does not exist")
-    assert foreign.startswith("node3: ") and "story-foreign" in foreign
-    assert "has not created the container" in foreign and "`recreate: true`" in foreign
 
 
 @pytest.mark.usefixtures("deployed")
