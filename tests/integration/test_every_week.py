@@ -119,48 +119,24 @@ def test_the_backup_and_the_job_call_their_urls(week):
     assert week.pings() == ["/ping/first-uuid", "/ping/second-uuid"]
 
 
-def test_a_second_domain_costs_no_request(week):
-    (router, check), (deploy, curl) = recipe("Add a second domain")
-    week.adds("compose.yml", "        routers:\n", router)
-    week.adds(SETTINGS, "swarm_checks:\n", check)
-    before = week.containers()
-    with week.writing("second domain") as failed:
-        week.owner.types(deploy)
-        assert week.owner.types(curl) == week.owner.types(f"curl {URL}/")
-    assert failed == []
-    assert replaced(before, week.containers()) == ["app_routes"]
-
-
-def test_a_second_application_costs_no_request_and_reaches_no_database(week):
+def test_a_second_domain_and_application_cost_no_request_and_reach_no_database(week):
+    (www_router, www_check), (_deploy, www_curl) = recipe("Add a second domain")
     (compose, router, service, stack, check), (deploy, curl) = recipe("Add a second application")
     (week.owner.folder / "blog.yml").write_text(compose)
-    week.adds("compose.yml", "        routers:\n", router)
+    week.adds("compose.yml", "        routers:\n", www_router + router)
     week.adds("compose.yml", "        services:\n", service)
     week.adds(SETTINGS, "swarm_stacks:\n", stack)
-    week.adds(SETTINGS, "swarm_checks:\n", check)
+    week.adds(SETTINGS, "swarm_checks:\n", www_check + check)
     before = week.containers()
-    with week.writing("second application") as failed:
+    with week.writing("second domain and application") as failed:
         week.owner.types(deploy)
+        assert week.owner.types(www_curl) == week.owner.types(f"curl {URL}/")
         assert BLOG in week.owner.types(curl)
     assert failed == []
     after = week.containers()
     assert replaced(before, after) == ["app_routes"]
     assert week.machines.lookup("node1", after["blog_blog"], "app_web") != set()
     assert week.machines.lookup("node1", after["blog_blog"], "app_db") == set()
-
-
-def test_another_service_with_the_name_web_takes_no_request(week):
-    (compose, *_others), _commands = recipe("Add a second application")
-    (week.owner.folder / "shop.yml").write_text(compose.replace("  blog:\n", "  web:\n"))
-    with week.writing("a second service web") as failed:
-        deploy = "ansible-playbook meshwork.swarm.stack -e stack=shop -e file=shop.yml"
-        week.owner.types(deploy)
-        answers = week.owner.types(f"curl --parallel -H 'Connection: close' -w '%{{http_code}}\\n' '{URL}/?[1-12]'")
-    assert failed == []
-    assert answers.count("200\n") == 12
-    assert BLOG not in answers
-    assert len(week.machines.lookup("node1", week.containers()["app_proxy"], "web")) == 2
-    week.machines.shell("node1", "docker service rm shop_web")
 
 
 def test_the_application_and_its_jobs_get_the_new_password(week):

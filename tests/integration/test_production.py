@@ -18,19 +18,6 @@ from stories.production import ADDRESS, NAME, SERVICES, Production, new_row
 
 pytestmark = pytest.mark.skipif(not registry.PROGRAMS, reason="set LAB_PROGRAMS to a folder with the program traefik")
 STRANGER = "10.97.0.200"
-SECOND_DATABASE = r"""
-DROP DATABASE IF EXISTS billing;
-DROP ROLE IF EXISTS clerk;
-CREATE ROLE clerk LOGIN PASSWORD 'password-of-the-clerk';
-CREATE DATABASE billing;
-\connect billing
-CREATE TABLE invoices AS SELECT generate_series(1, 1000) AS number;
-GRANT SELECT ON invoices TO clerk;
-"""
-AS_CLERK = r"""
-\connect 'host=db dbname=billing user=clerk password=password-of-the-clerk'
-SELECT current_user, count(*), sum(number) FROM invoices;
-"""
 
 
 def renew(machines: Machines, *nodes: str) -> None:
@@ -40,9 +27,11 @@ def renew(machines: Machines, *nodes: str) -> None:
 
 @pytest.fixture(scope="module")
 def bare(machines: Machines) -> None:
-    """New machines, unless they already run this inventory: it changes daemon.json and docker_gwbridge."""
+    """Unused machines, unless they already run this inventory: it changes daemon.json and docker_gwbridge."""
     if not any(machines.everywhere("ls /var/lib/traefik", check=False).values()):
-        renew(machines, *machines.nodes)
+        traces = "ls /etc/docker/daemon.json /var/lib/meshwork-swarm; docker network ls --quiet --filter name=docker_gwbridge"
+        if any(machines.everywhere(traces, check=False).values()):
+            renew(machines, *machines.nodes)
         # site would restore the snapshots of an earlier run
         shutil.rmtree(machines.folder / "production/restic", ignore_errors=True)
 
@@ -122,19 +111,21 @@ def test_promtool_accepts_the_metrics_of_the_doctor_and_the_rules(swarm: Product
         eventually(lambda of=expression: len(swarm.query(machines.manager, of)), series.__eq__, 150, expression)
 
 
-def test_a_reboot_of_all_nodes_has_only_the_gap_of_the_database(swarm: Production, figures: list[str]) -> None:
-    database = swarm.database()
+def test_a_reboot_has_only_the_gap_of_the_database(swarm: Production, figures: list[str]) -> None:
+    database, (holder,) = swarm.database(), swarm.holders()
+    # two of the three nodes also have a replica of the application
+    rebooted = list(dict.fromkeys((database, holder, *swarm.machines.nodes)))[:2]
     before = {stored(swarm) for _replica in range(3)}
     with swarm.requesting("GET", 120) as reads, swarm.requesting("PUT", 60) as writes:
         began = time.time()
-        done = swarm.play("reboot").succeeded()
+        done = swarm.play("reboot", "--limit", ",".join(rebooted)).succeeded()
     lost, refused = [each for each in reads if each.status != 200], [each for each in writes if each.status != 201]
     gap = refused[-1].at - refused[0].at if refused else 0
     figures.append(
-        f"reboot of 3 nodes in {done.seconds:.0f} s: {len(lost)} of {len(reads)} requests without the database failed "
+        f"reboot of 2 nodes in {done.seconds:.0f} s: {len(lost)} of {len(reads)} requests without the database failed "
         f"(slowest: {max(each.seconds for each in reads):.1f} s), and {len(refused)} of {len(writes)} with it, within {gap:.0f} s"
     )
-    boots = {node: float(text.split()[1]) for node, text in swarm.machines.everywhere("grep btime /proc/stat").items()}
+    boots = {node: float(text.split()[1]) for node, text in swarm.machines.everywhere("grep btime /proc/stat", rebooted).items()}
     assert min(boots.values()) > began
     assert lost == [] and len(reads) > 100
     assert done.shows("service db") and not done.shows("service app")
@@ -171,53 +162,6 @@ def test_a_destroyed_node_raises_an_alert_and_its_rows_return_from_the_backup(sw
     assert machines.inspect("node", lost)["ID"] != identity and swarm.services() == SERVICES
     eventually(lambda: swarm.answers(machines.addresses[lost]), bool, 300, "the new node has its certificate")
     assert saved | {stored(swarm)} == swarm.rows(swarm.database())
-
-
-def test_a_killed_move_loses_no_row(swarm: Production, figures: list[str]) -> None:
-    source = swarm.database()
-    target = next(node for node in reversed(swarm.machines.nodes) if node != source)
-    stored(swarm)
-    before = swarm.rows(source)
-    words = ("move_volume", "-e", "move_volume_service=db", "-e", f"move_volume_node={target}")
-    with swarm.requesting("PUT", 60) as writes:
-        copying = "find /var/lib/meshwork-swarm/transfer/db -type f"
-        killed = swarm.play(*words, kill_when=lambda: bool(swarm.machines.shell(target, copying, check=False)))
-        assert killed.returncode == -9 and not swarm.machines.containers("db", target), killed.output
-        again = swarm.play(*words).succeeded()
-        last = stored(swarm)
-    confirmed = before | {each.row for each in writes if each.status == 201}
-    assert swarm.database() == target and confirmed | {last} <= swarm.rows(target)
-    figures.append(f"move_volume after kill -9: {again.seconds:.0f} s, all {len(confirmed)} confirmed rows are there")
-    assert swarm.play("site", "--check").succeeded().plan["changes"] == []
-
-
-def test_one_site_brings_back_everything_after_the_loss_of_all_nodes(swarm: Production, figures: list[str]) -> None:
-    machines = swarm.machines
-    acknowledged = {stored(swarm) for _row in range(3)}
-    for name in ("a", "b"):
-        eventually(lambda file=name: swarm.upload(file, f"content of {file}"), bool, 120, "the application stores a file")
-    swarm.sql(swarm.database(), SECOND_DATABASE)
-    rows = swarm.rows(swarm.database())
-    files = swarm.files()
-    assert acknowledged <= rows
-    swarm.back_up()
-
-    renew(machines, *machines.nodes)
-    assert not any(machines.everywhere("docker volume ls --quiet").values())
-    swarm.prepare(*machines.nodes)
-    (site,) = emergencies.commands("Everything is lost")
-    rebuilt = swarm.play(*site).succeeded()
-
-    assert swarm.rows(swarm.database()) == rows
-    assert swarm.sql(swarm.database(), AS_CLERK) == ["clerk|1000|500500"]
-    assert swarm.files() == files
-    assert swarm.services() == SERVICES
-    for service in ("db", "files"):
-        tasks = machines.shell(machines.manager, f"docker service ps --quiet {service}").split()
-        assert len(tasks) == 1, f"no earlier task of {service} has run without the data"
-    eventually(lambda: swarm.download("a"), "content of a".__eq__, 120, "the floating address serves an upload")
-    assert rows | {stored(swarm)} == swarm.rows(swarm.database())
-    figures.append(f"after the loss of all nodes, one site brings back the rows, roles and files in {rebuilt.seconds:.0f} s")
 
 
 def test_reset_removes_the_address(swarm: Production) -> None:

@@ -114,15 +114,6 @@ class Production:
     def upload(self, name: str, text: str) -> bool:
         return self.outside.curl(*self.verifying(), "--request", "PUT", "--data", text, f"https://{NAME}/files/{name}").returncode == 0
 
-    def download(self, name: str) -> str:
-        return self.outside.curl(*self.verifying(), f"https://{NAME}/files/{name}").stdout
-
-    def files(self) -> list[str]:
-        """The owner, mode and checksum of each upload, as its service sees them."""
-        node, container = self.machines.container("files")
-        script = "stat -c %n,%u,%g,%a /uploads /uploads/* && sha256sum /uploads/*"
-        return self.machines.shell(node, f"docker exec {container} sh -c '{script}'").splitlines()
-
     def back_up(self) -> None:
         """Run both backups now, each on the node of its service."""
         for backup, service in (("db", "db"), ("uploads", "files")):
