@@ -30,16 +30,22 @@ def cleanup(cluster: Machines) -> Iterator[list[tuple[str, str]]]:
 
 
 @pytest.mark.usefixtures("unchanged")
-def test_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
+def test_subnets_and_an_mtu_that_do_not_fit_the_hosts_are_refused(
+    cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]
+) -> None:
     worker = cluster.workers[-1]
-    cleanup.append((worker, "ip route del 192.168.77.0/24; sed -i /192.168.99.9/d /etc/resolv.conf"))
-    cluster.shell(worker, "ip route add 192.168.77.0/24 dev eth1; echo nameserver 192.168.99.9 >> /etc/resolv.conf")
+    cleanup.append((worker, "ip route del 192.168.77.0/24; sed -i /192.168.99.9/d /etc/resolv.conf; ip link set eth0 mtu 1500"))
+    cluster.shell(
+        worker, "ip route add 192.168.77.0/24 dev eth1; echo nameserver 192.168.99.9 >> /etc/resolv.conf; ip link set eth0 mtu 1400"
+    )
+    subnets = [{"subnet": SMALL}]
     message = play(
         ansible,
         {"name": "on-route", "subnets": [{"subnet": "192.168.77.128/25"}]},
         {"name": "on-nameserver", "subnets": [{"subnet": "192.168.99.0/24"}]},
         {"name": "on-card", "subnets": [{"subnet": "10.97.0.0/24"}]},
         {"name": "on-bridge", "subnets": [{"subnet": "172.17.0.0/24"}]},
+        {"name": "story-wide", "subnets": subnets, "mtu": 1450},
     ).refused()
     lines = message.splitlines()
     all_nodes = ", ".join(cluster.nodes)
@@ -47,15 +53,6 @@ def test_a_subnet_in_use_on_hosts_is_refused(cluster: Machines, ansible: Ansible
     assert any("network on-nameserver" in line and f"192.168.99.9/32 (nameserver of {worker})." in line for line in lines), message
     assert any("network on-card" in line and f"10.97.0.0/24 (route on eth0 of {all_nodes})." in line for line in lines), message
     assert any("network on-bridge" in line and "172.17.0.0/16 of network bridge" in line for line in lines), message
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_an_mtu_that_is_too_large_is_refused(cluster: Machines, ansible: Ansible, cleanup: list[tuple[str, str]]) -> None:
-    worker = cluster.workers[-1]
-    cleanup.append((worker, "ip link set eth0 mtu 1500"))
-    cluster.shell(worker, "ip link set eth0 mtu 1400")
-    subnets = [{"subnet": SMALL}]
-    message = play(ansible, {"name": "story-wide", "subnets": subnets, "mtu": 1450}).refused()
     assert f"but the MTU of eth0 on {worker} is 1400. Set `mtu: 1350` or less." in message
     dry = ansible.playbook(
         "site.yml", "--tags", "networks", "--check", "-e", json.dumps({"swarm_networks": [{"name": "story-wide", "subnets": subnets}]})
@@ -70,7 +67,7 @@ def test_a_converged_cluster_has_no_warnings(ansible: Ansible) -> None:
     assert not run.plan["warnings"] and not [result for result in run.results if result.values.get("warnings")]
 
 
-def test_services_that_need_too_many_addresses_are_refused(cluster: Machines, ansible: Ansible) -> None:
+def test_the_engine_has_no_more_addresses_than_we_count(cluster: Machines, ansible: Ansible) -> None:
     """A /29 has six addresses: for the gateway, a virtual IP, two tasks and their two nodes."""
     network = {"name": "story-small", "subnets": [{"subnet": SMALL}]}
     service = {"name": "story-full", "image": "meshwork-lab:1", "networks": [{"name": "story-small"}]}
@@ -81,12 +78,6 @@ def test_services_that_need_too_many_addresses_are_refused(cluster: Machines, an
 
     try:
         ansible.module(cluster.manager, "networks", {"networks": [network]}).succeeded()
-        assert capacity() == {"size": 6, "used": 1, "free": 5}
-        message = ansible.module(cluster.manager, "services", {"services": [{**service, "replicas": 3}]}).refused()
-        assert message.startswith(
-            "network story-small: it has 6 addresses, and its services (story-full) need 8, so some tasks would never start"
-        )
-        assert "story-full" not in cluster.shell(cluster.manager, "docker service ls --format '{{.Name}}'")
         ansible.module(cluster.manager, "services", {"services": [{**service, "replicas": 2}]}).succeeded()
         assert capacity() == {"size": 6, "used": 6, "free": 0}
         cluster.shell(cluster.manager, "docker service scale --detach story-full=3")

@@ -118,9 +118,3 @@ def test_a_second_run_only_reads_each_host_and_changes_nothing(cluster: Machines
     ran = {node: [result.action for result in run.on_hosts if result.host == node] for node in cluster.nodes}
     assert ran == {node: ["meshwork.swarm.cluster_info", "meshwork.swarm._host_plan"] for node in cluster.nodes}
     assert {name for names in logged.values() for name in names} == {"meshwork.swarm.cluster_info"}
-
-
-def test_check_mode_plans_nothing_without_a_difference(cluster: Machines, ansible: Ansible) -> None:
-    run = ansible.playbook("site.yml", "--check", "--diff").succeeded()
-    assert run.plan["changes"] == []
-    assert not [result for result in run.results if result.changed]

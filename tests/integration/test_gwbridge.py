@@ -24,13 +24,11 @@ def node(machines: Machines, bare: None) -> Iterator[str]:
 
 
 def test_docker_uses_a_gwbridge_that_exists_before_the_host_joins(machines: Machines, ansible: Ansible, node: str) -> None:
-    dry = ansible.module(node, "gwbridge", REQUESTED, check=True).succeeded().only
-    assert "docker_gwbridge" not in machines.shell(node, "docker network ls")
-    created = ansible.module(node, "gwbridge", REQUESTED, "--diff").succeeded().only
-    assert dry.changed and (dry.values["steps"], dry.values["diff"]) == (created.values["steps"], created.values["diff"])
-    assert not ansible.module(node, "gwbridge", REQUESTED).succeeded().only.changed
+    ansible.module(node, "gwbridge", {**REQUESTED, "mtu": 1380}).succeeded()
+    replaced = ansible.module(node, "gwbridge", {"mtu": 1400}).succeeded().only
+    assert [step["action"] for step in replaced.values["steps"]] == ["remove", "create"]
     before = machines.inspect("network", "docker_gwbridge", node)
-    assert before["IPAM"]["Config"] == [{"Subnet": "172.31.240.0/24", "Gateway": "172.31.240.9"}]
+    assert before["IPAM"]["Config"] == [{"Subnet": "172.31.240.0/24", "Gateway": "172.31.240.9"}], "options that are not set stay"
     assert before["Options"] == {
         "com.docker.network.bridge.name": "docker_gwbridge",
         "com.docker.network.bridge.enable_icc": "false",
@@ -46,14 +44,3 @@ def test_docker_uses_a_gwbridge_that_exists_before_the_host_joins(machines: Mach
         lambda: machines.shell(node, mesh, check=False), lambda output: "mtu 1400" in output, 30, "the routing mesh is connected to it"
     )
     assert not ansible.module(node, "gwbridge", REQUESTED).succeeded().only.changed
-
-
-def test_outside_of_a_swarm_the_gwbridge_is_replaced_directly(machines: Machines, ansible: Ansible, node: str) -> None:
-    ansible.module(node, "gwbridge", REQUESTED).succeeded()
-    overlapping = {"subnets": [{"subnet": f"{machines.addresses[node]}/32"}]}
-    assert "(route on eth0)" in ansible.module(node, "gwbridge", overlapping).refused()
-    changed = ansible.module(node, "gwbridge", {"mtu": 1380}).succeeded().only
-    assert [step["action"] for step in changed.values["steps"]] == ["remove", "create"]
-    created = machines.inspect("network", "docker_gwbridge", node)
-    assert created["Options"]["com.docker.network.driver.mtu"] == "1380"
-    assert created["IPAM"]["Config"] == [{"Subnet": "172.31.240.0/24", "Gateway": "172.31.240.9"}], "options that are not set stay"

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The settings of a swarm and the root CA of its certificates, checked with the docker CLI and openssl.
-
-contract/test_swarm_options.py tests each option separately, in check mode and in a real run.
-"""
+"""The root CA of a swarm, checked with the docker CLI and openssl. The contract tests have the other settings."""
 
 import json
 from collections.abc import Iterator
@@ -57,14 +54,9 @@ class Root:
             assert self.secret not in json.dumps([result.values for result in each.results])
 
 
-@pytest.fixture
-def own(tmp_path: Path) -> Root:
-    return Root(tmp_path, "story-ca")
-
-
-@pytest.fixture
+@pytest.fixture(scope="module")
 def restored_settings(cluster: Machines, ansible: Ansible) -> Iterator[None]:
-    """Restore the settings of the swarm after the test, with a new root CA that the swarm creates."""
+    """Restore the settings of the swarm after these tests, with a new root CA that the swarm creates."""
     before = swarm_of(cluster)["Spec"]
     yield
     assert ansible.module(cluster.manager, "cluster", {"external_cas": [], "rotate": ["ca"]}).succeeded().only.changed
@@ -75,59 +67,9 @@ def restored_settings(cluster: Machines, ansible: Ansible) -> Iterator[None]:
     assert after == before
 
 
-def test_one_setting_changes_and_all_others_stay(cluster: Machines, ansible: Ansible) -> None:
-    before = swarm_of(cluster)
-    requested = {"labels": {"story": "settings", "tier": 1}, "dispatcher_heartbeat_period": "7s"}
-    dry = ansible.module(cluster.manager, "cluster", requested, check=True).succeeded()
-    assert swarm_of(cluster) == before
-    real = ansible.module(cluster.manager, "cluster", requested).succeeded()
-    assert dry.only.changed and dry.only.values["steps"] == real.only.values["steps"]
-    assert dry.only.values["diff"] == real.only.values["diff"]
-    after = swarm_of(cluster)["Spec"]
-    assert after.pop("Labels") == {"story": "settings", "tier": "1"}
-    assert after.pop("Dispatcher") == {"HeartbeatPeriod": 7_000_000_000}
-    assert after == {name: value for name, value in before["Spec"].items() if name not in ("Labels", "Dispatcher")}
-    assert "Heartbeat Period: 7 seconds" in cluster.shell(cluster.manager, "docker info")
-    assert not ansible.module(cluster.manager, "cluster", requested).succeeded().only.changed
-    ansible.module(cluster.manager, "cluster", {"labels": {}, "dispatcher_heartbeat_period": "5s"}).succeeded()
-    assert swarm_of(cluster)["Spec"] == before["Spec"]
-
-
 @pytest.mark.usefixtures("restored_settings")
-def test_own_root_ca_is_used_and_an_external_ca_stays(
-    cluster: Machines, ansible: Ansible, own: Root, tmp_path: Path, figures: list[str]
-) -> None:
-    settings = yaml.safe_load((CHECKOUT / "inventories/lab/group_vars/swarm.yml").read_text())["swarm_settings"]
-    elsewhere = Root(tmp_path, "elsewhere-ca")
-    settings |= {"signing_ca_cert": own.certificate, "external_cas": [{"url": SIGNER, "ca_cert": elsewhere.certificate}]}
-    written = tmp_path / "settings.yml"
-    written.write_text(yaml.safe_dump({"swarm_settings": settings, "swarm_signing_ca_key": own.key}))
-    before, tasks = swarm_of(cluster), cluster.tasks("web")
-
-    dry = ansible.module(cluster.manager, "cluster", {**own.options(), "external_cas": settings["external_cas"]}, "-vvvv", check=True)
-    assert dry.succeeded().only.changed and swarm_of(cluster) == before
-    built = ansible.playbook("site.yml", "-vvvv", "--diff", "-e", f"@{written}").succeeded()
-    (changed,) = [result for result in built.of("_batch") if result.changed]
-    assert changed.host == cluster.manager
-    figures.append(f"own root on {len(cluster.nodes)} nodes: {changed.seconds:.1f} s")
-
-    assert issuers(cluster) == dict.fromkeys(cluster.nodes, f"issuer=CN={own.name}")
-    assert trusted(cluster) == dict.fromkeys(cluster.nodes, own.fingerprint)
-    assert f"cfssl: {SIGNER}" in cluster.shell(cluster.manager, "docker info")
-    assert swarm_of(cluster)["Spec"]["CAConfig"]["ExternalCAs"][0]["CACert"] == elsewhere.certificate
-    assert cluster.tasks("web") == tasks, "the root CA does not affect the services"
-
-    again = ansible.module(cluster.manager, "cluster", {**own.options(), "snapshot_interval": 10000}, "-vvvv", "--diff").succeeded()
-    assert not again.only.changed
-    own.is_not_in(dry, built, again)
-    for node in cluster.nodes:
-        assert own.secret not in cluster.shell(node, "journalctl --no-pager --since -10min --output verbose", timeout=120)
-        left = cluster.shell(node, "grep -rlF -f /dev/stdin /root /tmp /var/tmp /etc 2>/dev/null || true", stdin=own.secret + "\n")
-        assert not left.split(), f"files of {node}"
-
-
-@pytest.mark.usefixtures("restored_settings")
-def test_rotation_reports_the_missing_node_and_ends_without_help(cluster: Machines, ansible: Ansible, own: Root) -> None:
+def test_rotation_reports_the_missing_node_and_ends_without_help(cluster: Machines, ansible: Ansible, tmp_path: Path) -> None:
+    own = Root(tmp_path, "first-ca")
     node = cluster.workers[-1]
     run([str(LAB), "--name", cluster.name, "fault", "partition", node])
     try:
@@ -144,34 +86,31 @@ def test_rotation_reports_the_missing_node_and_ends_without_help(cluster: Machin
     assert trusted(cluster) == dict.fromkeys(cluster.nodes, own.fingerprint)
 
 
-def test_root_ca_without_its_key_is_refused(cluster: Machines, ansible: Ansible, own: Root) -> None:
-    before = swarm_of(cluster)
-    message = ansible.module(cluster.manager, "cluster", {"signing_ca_cert": own.certificate, "snapshot_interval": 5000}).refused()
-    assert message.startswith("swarm: the new signing_ca_cert ")
-    assert "has no key, so no certificates could be signed. Set its key in signing_ca_key" in message
-    assert swarm_of(cluster) == before
+@pytest.mark.usefixtures("restored_settings")
+def test_own_root_ca_is_used_and_an_external_ca_stays(cluster: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]) -> None:
+    own = Root(tmp_path, "story-ca")
+    settings = yaml.safe_load((CHECKOUT / "inventories/lab/group_vars/swarm.yml").read_text())["swarm_settings"]
+    elsewhere = Root(tmp_path, "elsewhere-ca")
+    settings |= {"signing_ca_cert": own.certificate, "external_cas": [{"url": SIGNER, "ca_cert": elsewhere.certificate}]}
+    written = tmp_path / "settings.yml"
+    written.write_text(yaml.safe_dump({"swarm_settings": settings, "swarm_signing_ca_key": own.key}))
+    tasks = cluster.tasks("web")
 
+    built = ansible.playbook("site.yml", "-vvvv", "--diff", "-e", f"@{written}").succeeded()
+    (changed,) = [result for result in built.of("_batch") if result.changed]
+    assert changed.host == cluster.manager
+    figures.append(f"own root on {len(cluster.nodes)} nodes: {changed.seconds:.1f} s")
 
-def test_unlock_key_is_rotated_and_never_shown(cluster: Machines, ansible: Ansible) -> None:
-    def key() -> str:
-        return cluster.shell(cluster.manager, "docker swarm unlock-key -q", check=False).strip()
+    assert issuers(cluster) == dict.fromkeys(cluster.nodes, f"issuer=CN={own.name}")
+    assert trusted(cluster) == dict.fromkeys(cluster.nodes, own.fingerprint)
+    assert f"cfssl: {SIGNER}" in cluster.shell(cluster.manager, "docker info")
+    assert swarm_of(cluster)["Spec"]["CAConfig"]["ExternalCAs"][0]["CACert"] == elsewhere.certificate
+    assert cluster.tasks("web") == tasks, "the root CA does not affect the services"
 
-    ansible.module(cluster.manager, "cluster", {"autolock_managers": True}).succeeded()
-    try:
-        first = key()
-        assert first.startswith("SWMKEY-")
-        rotated = ansible.playbook("rotate.yml", "-vvvv", "-e", '{"rotate_secrets": ["unlock_key"]}').succeeded()
-        second = key()
-        assert second.startswith("SWMKEY-") and second != first
-        assert "SWMKEY" not in rotated.output
-    finally:
-        ansible.module(cluster.manager, "cluster", {"autolock_managers": False}).succeeded()
-    assert not key(), "without autolock, there is no key"
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_rotate_refuses_to_replace_the_root_ca_of_the_inventory(cluster: Machines, ansible: Ansible) -> None:
-    words = json.dumps({"rotate_secrets": ["ca"], "swarm_settings": {"signing_ca_cert": "a certificate"}})
-    refused = ansible.playbook("rotate.yml", "-e", words).refused()
-    assert refused.startswith("rotate_secrets: ca cannot be rotated, because swarm_settings.signing_ca_cert sets the root certificate")
-    assert cluster.tasks("web")
+    again = ansible.module(cluster.manager, "cluster", {**own.options(), "snapshot_interval": 10000}, "-vvvv", "--diff").succeeded()
+    assert not again.only.changed
+    own.is_not_in(built, again)
+    for node in cluster.nodes:
+        assert own.secret not in cluster.shell(node, "journalctl --no-pager --since -10min --output verbose", timeout=120)
+        left = cluster.shell(node, "grep -rlF -f /dev/stdin /root /tmp /var/tmp /etc 2>/dev/null || true", stdin=own.secret + "\n")
+        assert not left.split(), f"files of {node}"

@@ -100,6 +100,13 @@ def test_ipsec_is_required_only_for_encrypted_networks() -> None:
     assert "esp6" not in plan_host(desired(encrypted=True), replace(BARE, ipv6=False)).after.files[MODULES_FILE]
 
 
+def test_the_match_for_vnis_is_required_only_for_encrypted_networks() -> None:
+    without = replace(BARE, features={**SUPPORTED, "vni_match": FeatureError("Couldn't load match `bpf'")})
+    assert not plan_host(desired(), without).problems
+    (problem,) = plan_host(desired(encrypted=True), without).problems
+    assert "iptables match bpf" in problem.reason
+
+
 def test_missing_program_is_reported_once() -> None:
     missing = FeatureError("iptables is not installed", "iptables")
     found = replace(BARE, features={**SUPPORTED, "mark": missing, "redirect": missing})
