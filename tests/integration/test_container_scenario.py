@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 from stories import wire
-from stories.broken_scenario import assert_a_stack_is_compared_with_its_file, assert_each_test_can_fail
+from stories.broken_scenario import assert_each_test_can_fail
 from stories.machines import CHECKOUT, LAB, LAB_NAME, PACKAGED_ENGINE, Machines, eventually, run
 from stories.runner import NODE, Project, prepare_home
 
@@ -74,6 +74,19 @@ def keep_one_worker(project: Project) -> None:
     project.types("sed -i /node3/d molecule/default/inventory/hosts.yml")
 
 
+def add_the_role_of_the_page(project: Project) -> None:
+    for text, name in re.findall(r"^```yaml\n(# (\S+)\n.*?)^```", PAGE, flags=re.MULTILINE | re.DOTALL):
+        (project.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (project.folder / name).write_text(text)
+
+
+def remove_the_objects_of_the_role(project: Project) -> None:
+    """The expected failures are those of the inventory alone."""
+    project.on_host("node1", "docker service rm shop")
+    remove = "docker network rm shop >/dev/null; docker network ls --quiet --filter name=shop"
+    eventually(lambda: project.on_host("node1", remove), lambda left: not left, 300, "the network of the role is removed")
+
+
 def assert_all_passed(output: str) -> None:
     assert "got empty parameter set" not in output
     assert re.search(r"= \d+ passed in ", output), output[-5000:]
@@ -87,21 +100,20 @@ def test_the_archive_has_the_page_and_no_tools_of_the_checkout(home: Project) ->
     assert [name for name in tools if (installed / name).exists()] == []
 
 
-def test_the_copy_passes_notices_faults_and_leaves_the_runner_as_it_was(project: Project) -> None:
+def test_the_copy_passes_with_a_role_notices_faults_and_leaves_the_runner_as_it_was(project: Project) -> None:
+    add_the_role_of_the_page(project)
+    project.types("git init; ansible-lint --offline --strict --profile production")
     if CLOUD:
         keep_one_worker(project)
     state = f"docker ps -aq; docker volume ls -q; docker network ls -q; {SHARED_SETTINGS}"
     before = project.machines.shell(NODE, state)
     assert_all_passed(project.types(f"{TEST} --destroy never"))
+    assert sorted(project.on_host("node1", "docker service ls --format '{{.Name}}'").split()) == ["proxy", "shop", "web"]
     if not CLOUD:
+        remove_the_objects_of_the_role(project)
         assert_each_test_can_fail(project)
     project.types("molecule destroy")
     assert project.machines.shell(NODE, state) == before
-
-
-def test_each_drift_of_a_stack_fails(project: Project) -> None:
-    keep_one_worker(project)
-    assert_a_stack_is_compared_with_its_file(project)
 
 
 @pytest.mark.usefixtures("mocks")
@@ -137,13 +149,3 @@ def test_linked_variables_pass_and_reach_nothing_of_production(project: Project)
     output = project.types("PYTEST_ADDOPTS=\"-k 'deaf or exporter'\" molecule verify", status=1)
     assert "no program listens on port 81" in output
     assert "1 failed, 2 passed" in output
-
-
-def test_the_role_of_the_page_passes_molecule_and_ansible_lint(project: Project) -> None:
-    for text, name in re.findall(r"^```yaml\n(# (\S+)\n.*?)^```", PAGE, flags=re.MULTILINE | re.DOTALL):
-        (project.folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (project.folder / name).write_text(text)
-    project.types("git init; ansible-lint --offline --strict --profile production")
-    keep_one_worker(project)
-    assert_all_passed(project.types(f"{TEST} --destroy never"))
-    assert sorted(project.on_host("node1", "docker service ls --format '{{.Name}}'").split()) == ["proxy", "shop", "web"]

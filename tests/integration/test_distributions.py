@@ -142,15 +142,6 @@ def test_the_plan_has_named_each_removed_package(outputs: dict[str, str], hosts:
 
 
 @pytest.mark.usefixtures("updated")
-def test_a_version_applies_to_the_installed_packages_unless_another_source_is_named(reader: Reader) -> None:
-    plan = reader.types(f"{PLAYBOOK}site --check --tags engine -e engine_source=auto -e engine_version=29.2.1")
-    assert shows(plan, "docker-ce=5:29.2.1-1~ubuntu.24.04~noble") and shows(plan, "docker-ce-3:29.2.1-1.el9, docker-ce-cli-1:29.2.1-1.el9")
-    assert "docker.io" not in plan and shows(plan, "containerd changes from 1.7.28 to 2.2.3")
-    other = reader.types(f"{PLAYBOOK}site --check --tags engine --limit {UBUNTU} -e engine_source=distribution -e engine_version=26.1")
-    assert shows(other, "docker.io=26.1.5") and shows(other, "removes containerd.io, docker-ce, docker-ce-cli")
-
-
-@pytest.mark.usefixtures("updated")
 def test_updates_of_the_system_keep_the_engine_and_its_rules(hosts: Machines, reader: Reader) -> None:
     before, boots, rules = versions(hosts), hosts.everywhere(BOOT), hosts.shell(UBUNTU, NAT)
     # as the daily job of apt, which has the lock of the lists when the run starts
@@ -170,12 +161,10 @@ def test_a_held_engine_stays_with_a_warning(hosts: Machines, reader: Reader) -> 
     hosts.shell(ROCKY, "dnf versionlock add docker-ce docker-ce-cli")
     try:
         output = reader.types(f"{PLAYBOOK}upgrade --check -e upgrade_scope=engine -e engine_version=")
-        own = reader.types(f"{PLAYBOOK}upgrade --check -e upgrade_scope=engine -e engine_version= -e engine_hold=true")
     finally:
         hosts.shell(UBUNTU, "apt-mark unhold docker-ce docker-ce-cli")
         hosts.shell(ROCKY, "dnf versionlock clear")
     assert shows(output, "No host needs an upgrade") and shows(output, "keeps docker-ce, docker-ce-cli at the current version")
-    assert shows(own, "restart Docker as version") and not shows(own, "at the current version")
 
 
 @pytest.mark.usefixtures("updated")

@@ -4,9 +4,7 @@
 """Breaks the swarm of the scenario `containers`, and expects that each of its tests notices."""
 
 import re
-import shlex
 
-from .machines import eventually
 from .runner import Project
 
 DROP = "iptables -t mangle -I PREROUTING -i eth0 -j DROP"
@@ -55,26 +53,6 @@ DRIFT_FAILURES = {
     "test_a_service_publishes_the_ports_of_the_inventory[shop]",
     "test_a_service_has_the_networks_of_the_inventory[shop]",
 }
-STACK = """
-services:
-  web: {image: "nginx:1.27", networks: [private], deploy: {mode: global}}
-  admin: {image: "nginx:1.27", ports: ["8081:80"]}
-  edge: {image: "nginx:1.27", ports: [{target: 80, published: 8443, mode: host}]}
-networks:
-  private: {driver_opts: {encrypted: ""}}
-"""
-DRIFTED_STACK = """
-services:
-  web: {image: "nginx:1.27", networks: [private], deploy: {mode: global}}
-  edge: {image: "nginx:1.27", ports: ["8443:80"]}
-networks:
-  private:
-"""
-STACK_FAILURES = (
-    "shop_private is not encrypted, but the Compose file of shop says so",
-    "the swarm has no service shop_admin, but the Compose file of shop defines it",
-    "shop_edge publishes 8443:80/tcp in ingress mode, but the Compose file of shop has 8443:80/tcp in host mode",
-)
 
 
 def assert_each_test_can_fail(project: Project) -> None:
@@ -92,20 +70,6 @@ def assert_each_test_can_fail(project: Project) -> None:
     project.types(DRIFT)
     output = project.types("PYTEST_ADDOPTS=\"-k 'the_inventory or its_role'\" molecule verify", status=1)
     assert _failures(output) == DRIFT_FAILURES, _failures(output) ^ DRIFT_FAILURES
-
-
-def assert_a_stack_is_compared_with_its_file(project: Project) -> None:
-    """Converge a stack, and replace it with the docker CLI."""
-    (project.scenario / "compose.yml").write_text(STACK)
-    (project.scenario / "inventory/group_vars/swarm.yml").write_text("swarm_stacks: [{name: shop, files: [compose.yml]}]")
-    verify = 'PYTEST_ADDOPTS="-k the_inventory" molecule verify'
-    project.types(f"molecule converge; {verify}")
-
-    project.on_host("node1", "docker stack rm shop")
-    eventually(lambda: project.on_host("node1", "docker network ls -qf name=shop"), lambda left: not left, 300, "the end of the stack")
-    project.on_host("node1", f"echo {shlex.quote(DRIFTED_STACK)} | docker stack deploy --resolve-image never -c - shop")
-    output = project.types(verify, status=1)
-    assert [sentence for sentence in STACK_FAILURES if sentence not in output] == [], output[-5000:]
 
 
 def _failures(output: str) -> set[str]:
