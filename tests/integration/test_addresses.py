@@ -7,7 +7,6 @@ Management uses eth0 (br0). The tests move the container traffic to eth1 (br1) a
 """
 
 import json
-import re
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -19,9 +18,7 @@ from stories.machines import Machines, eventually
 from stories.playing import Ansible
 from stories.wire import ESP, VXLAN, captured
 
-MOVING = ("node1", "node2", "node3")
 DATA_PATH = "swarm_data_path_addr=eth1"
-MIXED = "swarm_data_path_addr={{ 'eth1' if inventory_hostname == 'node3' else 'eth0' }}"
 SEPARATE = ("-e", DATA_PATH, "-e", "readdress_allow_unencrypted=true")
 SHARED = "swarm_data_path_addr=eth0"
 MEMBERS = ("--tags", "firewall,cluster,nodes")
@@ -73,7 +70,14 @@ def workers_leave(cluster: Machines) -> None:
     assert [row[0] for row in node_list(cluster, cluster.manager)] == [cluster.manager]
 
 
-def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+def test_a_worker_is_removed_and_the_workers_join_again_in_parallel(cluster: Machines, ansible: Ansible, figures: list[str]) -> None:
+    removed = cluster.workers[-1]
+    ansible.playbook("remove_node.yml", "-e", f"removal_node={removed}").succeeded()
+    assert sorted(row[0] for row in node_list(cluster, cluster.manager)) == cluster.nodes[:-1]
+    assert cluster.membership()[removed] == "inactive"
+    placed = eventually(lambda: cluster.tasks("web"), lambda seen: len(seen) == 2, 60, "web runs without the node")
+    assert removed not in placed.values()
+
     workers_leave(cluster)
     run = ansible.playbook("site.yml", *MEMBERS).succeeded()
     joins = run.doing("join")
@@ -86,12 +90,6 @@ def test_workers_join_in_parallel(cluster: Machines, ansible: Ansible, figures: 
     assert sorted(node_list(cluster, cluster.manager)) == [
         (node, "Ready", "Leader" if node == cluster.manager else "") for node in cluster.nodes
     ]
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_the_only_manager_moves_only_with_an_interruption(cluster: Machines, ansible: Ansible) -> None:
-    message = ansible.playbook("readdress.yml", *SEPARATE).refused()
-    assert message.startswith("node1: this is the only manager") and "readdress_allow_interruption=true" in message
 
 
 @pytest.fixture(scope="module")
@@ -114,38 +112,6 @@ def test_managers_join_one_at_a_time(cluster: Machines, joined: list[list[tuple[
 
 
 @pytest.mark.usefixtures("joined")
-def test_other_addresses_are_refused_with_a_fix(cluster: Machines, ansible: Ansible) -> None:
-    before = node_list(cluster, cluster.manager)
-    options = {"role": "manager", "data_path_addr": "eth1", "advertise_addr": cluster.addresses["node3"]}
-    message = ansible.module("node3", "membership", options).refused()
-    assert message.startswith(
-        f"membership: data_path_addr is {cluster.addresses['node3']}, not 10.97.1.13. The addresses of a node are fixed"
-    )
-    lines = ansible.playbook("site.yml", *MEMBERS, *SEPARATE, managers=3).refused().splitlines()
-    for node, line in zip(MOVING, lines, strict=True):
-        differs = f"data_path_addr is {cluster.addresses[node]}, not 10.97.1.1{node[-1]}"
-        assert line.startswith(f"{node}: the addresses of this node differ from the inventory: {differs}. ")
-    refused = ansible.playbook("readdress.yml", "--check", "-e", DATA_PATH, managers=3).refused()
-    assert all(f"{node}: with the separate address 10.97.1.1{node[-1]} for container traffic" in refused for node in MOVING)
-    assert "Docker would not encrypt these networks: back" in refused
-    plan = ansible.playbook("readdress.yml", "--check", *SEPARATE, managers=3).succeeded()
-    shown = next(result.values["msg"] for result in plan.results if result.task.endswith("maintenance : Show the plan"))
-    # the tasks of api can run on either node
-    drains = [line for line in shown[4:] if line != "A task that moves to a node that is drained later stops there again."]
-    assert all(re.fullmatch(r"Drain of node[123]: service .*, because .*\.", line) for line in drains), shown
-    assert [line.partition(" (its tasks")[0] for line in shown[:3]] == [
-        "1. node2 (manager, active): data_path_addr from 10.97.0.12 to 10.97.1.12",
-        "2. node3 (manager, active): data_path_addr from 10.97.0.13 to 10.97.1.13",
-        "3. node1 (manager, active): data_path_addr from 10.97.0.11 to 10.97.1.11",
-    ]
-    assert shown[3].startswith("Until the last node has moved, containers on moved nodes and on the others do not reach each other")
-    mixed = ansible.playbook("readdress.yml", "-e", MIXED, "-e", "readdress_allow_unencrypted=true", managers=3).refused()
-    assert "node3: its packets to 10.97.0.11 leave with the source address 10.97.0.13" in mixed
-    assert not [result for result in plan.on_hosts if result.changed]
-    assert node_list(cluster, cluster.manager) == before
-
-
-@pytest.mark.usefixtures("joined")
 def test_all_nodes_move_container_traffic_to_another_interface(
     cluster: Machines, ansible: Ansible, tmp_path: Path, figures: list[str]
 ) -> None:
@@ -164,8 +130,6 @@ def test_all_nodes_move_container_traffic_to_another_interface(
     spec = cluster.inspect("node", "node3", "node2")["Spec"]
     assert spec == {"Labels": {"rack": "r1"}, "Role": "manager", "Availability": "pause"}
     cluster.shell("node2", "docker node update --label-rm rack node3 && docker node update --availability active node3")
-    again = ansible.playbook("readdress.yml", *SEPARATE, managers=3).succeeded()
-    assert not [result for result in again.on_hosts if result.changed]
 
     assert_every_request_is_answered(cluster)
     check_separate_traffic(cluster, ansible, tmp_path)

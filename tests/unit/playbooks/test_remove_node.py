@@ -57,3 +57,9 @@ def test_a_second_run_changes_nothing(play: Play) -> None:
     hosts = {**HOSTS, "w1": Node(swarm="")}
     done = play("remove_node", hosts, removal_node="w1")
     assert (done.returncode, done.changes) == (0, []), done.output
+
+
+def test_without_a_name_no_node_is_removed(play: Play) -> None:
+    done = play("remove_node", {"m1": Node("manager"), "w1": Node()})
+    assert done.returncode != 0 and done.changes == []
+    assert "removal_node is empty" in done.text and "-e removal_node=" in done.text
