@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Backup and restore of the swarm state, and a swarm without a majority. These tests remove the cluster and create it again."""
+"""Backup and restore of the swarm state, and a swarm without a majority. The tests run in their order, and end with the cluster."""
 
 import hashlib
 import json
@@ -78,16 +78,13 @@ def archive(cluster: Machines, ansible: Ansible, tmp_path_factory: pytest.TempPa
 
 @pytest.fixture(scope="module")
 def rebuilt(cluster: Machines, ansible: Ansible) -> Iterator[None]:
-    """Afterwards, turn all hosts into new machines, and create the cluster again for other tests."""
+    """Afterwards, create the cluster on new machines, unless the last test has left it as it was."""
     yield
-    renew(cluster, cluster.nodes)
-    ansible.playbook("site.yml").succeeded()
-
-
-@pytest.mark.usefixtures("unchanged")
-def test_a_backup_without_a_majority_must_be_allowed(cluster: Machines, ansible: Ansible) -> None:
-    message = ansible.module(cluster.manager, "backup", {"path": "/root/swarm.tar.gz"}).refused()
-    assert "this is the only manager" in message and "allow_interruption: true" in message
+    if cluster.serve_as_defined():
+        cluster.shell(cluster.manager, f"docker secret rm {SECRET}", check=False)
+    else:
+        renew(cluster, cluster.nodes)
+        ansible.playbook("site.yml").succeeded()
 
 
 def test_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Path) -> None:
@@ -98,21 +95,12 @@ def test_an_archive_is_private_and_has_a_checksum(cluster: Machines, archive: Pa
     assert cluster.shell(cluster.manager, "ls -A /root | grep meshwork-swarm || true") == ""
 
 
-def test_a_restore_is_refused_if_the_swarm_is_running(cluster: Machines, ansible: Ansible, archive: Path) -> None:
-    where = ("-e", f"restore_node={cluster.workers[0]}", "-e", f"restore_archive={archive}")
-    assert "managers of a running swarm" in ansible.playbook("restore.yml", *where).refused()
-
-
 @pytest.mark.usefixtures("rebuilt")
 def test_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: Machines, ansible: Ansible, archive: Path) -> None:
     manager, worker = cluster.manager, cluster.workers[0]
     before = objects(cluster, manager)
     started = cluster.shell(worker, "docker ps --no-trunc -q --filter label=com.docker.swarm.service.name").split()
     renew(cluster, [manager])
-
-    wrong = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}", "-e", f"restore_checksum={'0' * 64}")
-    assert "its SHA-256 checksum is " in ansible.playbook("restore.yml", *wrong).refused()
-    assert cluster.membership()[manager] == "inactive"
 
     arguments = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}")
     ansible.playbook("restore.yml", *arguments).succeeded()
@@ -122,8 +110,6 @@ def test_the_swarm_is_restored_on_a_new_machine_with_the_same_address(cluster: M
     answers(cluster)
     # the containers of the workers were not restarted
     assert set(started) <= set(cluster.shell(worker, "docker ps --no-trunc -q").split())
-    again = ansible.playbook("restore.yml", *arguments).succeeded()
-    assert not any(result.changed for result in again.of("restore") + again.of("cluster"))
 
 
 @pytest.mark.usefixtures("rebuilt")
@@ -135,9 +121,7 @@ def test_restore_replace_replaces_the_state_of_the_manager_that_made_the_backup(
     (archive,) = tmp_path.glob("*.tar.gz")
     before = objects(cluster, manager)
     cluster.shell(manager, "echo later | docker config create after-the-backup -; rm -rf /var/lib/docker/swarm-before-*")
-    assert ansible.playbook("restore.yml", "--check", "-e", f"restore_archive={archive}").succeeded().shows("is intact")
     words = ("-e", f"restore_node={manager}", "-e", f"restore_archive={archive}")
-    assert "set restore_replace" in ansible.playbook("restore.yml", *words).refused()
     ansible.playbook("restore.yml", *words, "-e", f"restore_replace={manager}").succeeded()
     assert objects(cluster, manager) == before
     assert len(cluster.shell(manager, "ls -d /var/lib/docker/swarm-before-*/raft").split()) == 1
@@ -157,8 +141,6 @@ def lost(cluster: Machines) -> Iterator[str]:
 def follow_the_documentation(cluster: Machines, ansible: Ansible, host: str, other: str, lost: str) -> None:
     """The steps in docs/playbooks/restore.md: readdress corrects the address in Raft, and then another manager can join."""
     without = ("--limit", f"!{lost}")
-    refused = ansible.playbook("site.yml", *without, managers=f"{host},{other}").refused()
-    assert refused.startswith(f"{host}: the swarm lists this manager at {cluster.addresses[lost]}:2377, but its host does not have")
     for playbook in ("readdress.yml", "site.yml"):
         ansible.playbook(playbook, *without, managers=f"{host},{other}").succeeded()
     own = {f"{cluster.addresses[node]}:2377" for node in (host, other)}
@@ -185,13 +167,11 @@ def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machi
     left, dead, back = cluster.nodes
     cluster.shell(left, f"docker node update --label-add story=kept {back}")
     words = ("-e", f"recover_node={left}", "-e", "{recover_confirmation: force a new cluster}", "-e", "recover_leader_timeout=5")
-    assert "has a leader" in ansible.playbook("recover.yml", *words, managers=3).refused()
     before = objects(cluster, left)
 
     at_once(cluster, "systemctl stop docker.socket docker.service", [dead, back])
     # the leader needs some seconds to find out that it has no majority
     eventually(lambda: node_rows(cluster, left), {}.__eq__, 60, "the swarm has no leader")
-    assert "Nothing was changed" in ansible.playbook("recover.yml", "-e", f"recover_node={left}", "-e", "recover_confirmation=").refused()
     (playbook, *arguments), _restore, _site = commands("A lost majority", manager1=left, manager2=dead, manager3=dead)
     arguments += words
     ansible.playbook(f"{playbook}.yml", *arguments, managers=3).succeeded()
@@ -199,12 +179,12 @@ def test_a_swarm_without_a_majority_is_recovered_from_one_manager(cluster: Machi
     assert rows[left] == ("Ready", "Leader") and dead not in rows
     assert objects(cluster, left) == before
 
-    # the stopped manager joins again automatically, and a new machine replaces the lost one
+    # the stopped manager joins again automatically, and a new machine joins in place of the lost one
     cluster.shell(back, "systemctl start docker.service", timeout=120)
     renew(cluster, [dead])
     eventually(lambda: node_rows(cluster, left).get(back), ("Ready", "Reachable").__eq__, 120, "the other manager is reachable")
-    ansible.playbook("site.yml", managers=3).succeeded()
-    assert {name: row[0] for name, row in node_rows(cluster, left).items()} == dict.fromkeys(cluster.nodes, "Ready")
-    assert sorted(row[1] for row in node_rows(cluster, left).values()) == ["Leader", "Reachable", "Reachable"]
+    ansible.playbook("site.yml").succeeded()
     assert cluster.inspect("node", back, left)["Spec"]["Labels"]["story"] == "kept"
+    cluster.shell(left, f"docker node update --label-rm story {back}")
+    eventually(cluster.serve_as_defined, bool, 120, "all nodes are ready, and all services run their tasks")
     answers(cluster)

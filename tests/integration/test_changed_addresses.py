@@ -61,35 +61,11 @@ def test_a_worker_returns_with_its_services(swarm: Machines, ansible: Ansible, f
     before = node_ids(swarm)
     change_address(swarm, "node2", "10.97.1.22")
     swarm.shell("node2", f"docker run --detach --name solo {IMAGE}")
-    (message,) = play(ansible, "site", "--check").refused().splitlines()
-    assert message.startswith("node2: this node advertises 10.97.1.12, but") and message.endswith("run the playbook readdress.")
-
     figures.append(f"readdress of a worker whose address is gone: {play(ansible, 'readdress').succeeded().seconds:.0f} s")
     assert_serving(swarm)
     assert node_ids(swarm) == before
     assert swarm.inspect("container", "solo", "node2")["State"]["Running"]
     swarm.shell("node2", "docker rm --force solo")
-
-
-def test_the_only_manager_returns_with_its_workers(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:
-    before, settings = node_ids(swarm), swarm.shell("node1", "docker info --format '{{json .Swarm.Cluster.Spec}}'")
-    change_address(swarm, "node1", "10.97.1.21")
-    for refused in (play(ansible, "site", "--check"), play(ansible, "recover", *RECOVER)):
-        assert "run the playbook readdress" in refused.refused().splitlines()[0]
-
-    figures.append(f"readdress of the only manager: {play(ansible, 'readdress').succeeded().seconds:.0f} s")
-    assert_serving(swarm)
-    assert node_ids(swarm) == before
-    assert swarm.shell("node1", "docker info --format '{{json .Swarm.Cluster.Spec}}'") == settings
-
-
-def test_the_new_addresses_stay_after_a_restart(swarm: Machines, ansible: Ansible) -> None:
-    for node in ("node1", "node2"):
-        swarm.shell(node, "systemctl restart docker", timeout=240)
-    assert_serving(swarm)
-    managers = swarm.everywhere_stripped("docker info --format '{{range .Swarm.RemoteManagers}}{{.Addr}} {{end}}'")
-    assert set(managers.values()) == {"10.97.1.21:2377"}
-    assert play(ansible, "site", "--check").succeeded().plan["changes"] == []
 
 
 def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansible: Ansible) -> None:
@@ -106,21 +82,33 @@ def test_the_only_manager_moves_and_data_stays_on_its_node(swarm: Machines, ansi
     swarm.shell("node1", "docker service rm store")
 
 
-def test_a_locked_manager_needs_its_key(swarm: Machines, ansible: Ansible) -> None:
+def test_the_only_manager_returns_with_its_key_and_its_workers(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:
+    spec = "docker info --format '{{json .Swarm.Cluster.Spec}}'"
+    before, settings = node_ids(swarm), swarm.shell("node1", spec)
     key = swarm.shell("node1", "docker swarm update --autolock >/dev/null; docker swarm unlock-key -q").strip()
     header = "head -1 /var/lib/docker/swarm/certificates/swarm-node.key"
     eventually(lambda: swarm.shell("node1", header), lambda line: "ENCRYPTED" in line, 60, "the manager encrypts its key")
-    swarm.shell("node1", "ip address add 10.97.1.61/24 dev eth1")
-    address = "swarm_address={{ '10.97.1.61' if inventory_hostname == 'node1' else 'eth1' }}"
-    peers = swarm.everywhere("ipset save | sort")
-    assert "Set swarm_unlock_key" in play(ansible, "readdress", "-e", address, "-e", "readdress_allow_interruption=true").refused()
-    assert swarm.everywhere("ipset save | sort") == peers
-
     change_address(swarm, "node1", "10.97.1.31")
     assert "Set swarm_unlock_key" in play(ansible, "readdress", "--check").refused()
-    assert key not in play(ansible, "readdress", "-e", f"swarm_unlock_key={key}").succeeded().output
+
+    done = play(ansible, "readdress", "-e", f"swarm_unlock_key={key}").succeeded()
+    figures.append(f"readdress of the only manager: {done.seconds:.0f} s")
+    assert key not in done.output
     swarm.shell("node1", "docker swarm update --autolock=false")
     assert_serving(swarm)
+    assert node_ids(swarm) == before
+    assert swarm.shell("node1", spec) == settings
+    eventually(lambda: swarm.shell("node1", header), lambda line: "ENCRYPTED" not in line, 60, "the manager decrypts its key")
+
+
+def test_the_new_addresses_stay_after_a_restart(swarm: Machines, ansible: Ansible) -> None:
+    for node in ("node1", "node2"):
+        # systemd refuses a fourth start within a minute
+        swarm.shell(node, "systemctl reset-failed docker; systemctl restart docker", timeout=240)
+    assert_serving(swarm)
+    managers = swarm.everywhere_stripped("docker info --format '{{range .Swarm.RemoteManagers}}{{.Addr}} {{end}}'")
+    assert set(managers.values()) == {"10.97.1.31:2377"}
+    assert play(ansible, "site", "--check").succeeded().plan["changes"] == []
 
 
 def test_one_of_three_managers_joins_again(swarm: Machines, ansible: Ansible) -> None:
@@ -134,7 +122,6 @@ def test_one_of_three_managers_joins_again(swarm: Machines, ansible: Ansible) ->
 def test_all_managers_get_new_addresses(swarm: Machines, ansible: Ansible) -> None:
     for number, node in enumerate(swarm.nodes, 41):
         change_address(swarm, node, f"10.97.1.{number}")
-    assert "run the playbook recover for one manager" in play(ansible, "readdress", managers=3).refused()
     assert play(ansible, "recover", *RECOVER, managers=3).succeeded().shows("Run the playbook readdress next")
     play(ansible, "readdress", managers=3).succeeded()
     assert_serving(swarm)

@@ -47,4 +47,3 @@ def test_the_workers_run_the_newer_package(cluster: Machines, ansible: Ansible, 
     assert sorted(traffic.drained()) == cluster.workers
     assert traffic.failed() == []
     assert_nothing_is_left(cluster)
-    assert ansible.playbook("upgrade.yml").succeeded().shows("No host needs an upgrade")

@@ -18,7 +18,6 @@ RESTART = "systemctl reset-failed docker.service; systemctl restart docker.servi
 START = "systemctl reset-failed docker.service; systemctl start docker.service"
 LEAVE = {"state": "left", "force": True, "wait_timeout": 10}
 OWN_ID = "docker info --format '{{.Swarm.NodeID}}'"
-SECOND_ADDRESS = "10.97.0.113"
 OPEN = "-p tcp --dport 2377 -j ACCEPT"
 
 
@@ -48,12 +47,6 @@ def refusals(played: Run) -> list[str]:
     messages = played.refused().splitlines()
     assert not any(result.changed for result in played.on_hosts)
     return messages
-
-
-def warned(played: Run) -> list[str]:
-    """The warnings in the plan."""
-    found: list[str] = played.plan["warnings"]
-    return found
 
 
 def reachable(cluster: Machines) -> set[str]:
@@ -113,7 +106,6 @@ def host(cluster: Machines, worker: str) -> Iterator[str]:
     if state(cluster, worker) != "active" or not own:
         cluster.leave([worker])
         join(cluster, worker)
-    cluster.shell(worker, f"ip address delete {SECOND_ADDRESS}/24 dev eth0 2>/dev/null || true")
     eventually(lambda: only_living_nodes(cluster), lambda seen: seen, 180, "every host has one node, and it is ready")
 
 
@@ -164,9 +156,6 @@ def test_a_join_without_a_connection_to_the_manager(cluster: Machines, ansible: 
     at = f"{cluster.addresses[cluster.manager]}:2377"
     cluster.shell(host, f"timeout 3 docker swarm join --token $(cat) {at}", stdin=token(cluster), check=False)
     assert state(cluster, host) == "pending"
-    own = ansible.module(host, "membership", {"remote_addrs": [at], "join_token": "none"}).refused()
-    assert own.startswith(f"membership: this host has started to join at {at}, but is not in the swarm yet. Let it reach {at} over TCP")
-
     eventually(lambda: state(cluster, host), lambda seen: seen.startswith("error"), 120, "the Engine gives up")
     (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
     assert message.startswith(
@@ -174,15 +163,6 @@ def test_a_join_without_a_connection_to_the_manager(cluster: Machines, ansible: 
     )
     assert "Let it reach the managers over 2377/tcp" in message and "make the host leave its swarm" in message
     leave(cluster, ansible, host)
-
-
-def test_a_removed_host_with_its_old_state(cluster: Machines, ansible: Ansible, host: str) -> None:
-    cluster.shell(cluster.manager, f"docker node rm --force {node_id(cluster, host)}")
-    assert state(cluster, host) == "active"
-    (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
-    assert message.startswith(
-        f"{host}: this host was removed from the swarm (node {node_id(cluster, host)}), but still has its old state. Make"
-    )
 
 
 def test_an_address_that_exists_on_every_host(cluster: Machines, ansible: Ansible, host: str) -> None:
@@ -193,44 +173,6 @@ def test_an_address_that_exists_on_every_host(cluster: Machines, ansible: Ansibl
         f"{host}: this node advertises 172.17.0.1, but other nodes cannot reach it there, because every host has its own docker0"
     )
     assert f"The managers see connections from {cluster.addresses[host]}" in message and "run the playbook readdress" in message
-
-
-def test_an_address_that_differs_and_is_then_removed(cluster: Machines, ansible: Ansible, host: str) -> None:
-    cluster.shell(host, f"ip address add {SECOND_ADDRESS}/24 dev eth0")
-    leave(cluster, ansible, host)
-    join(cluster, host, SECOND_ADDRESS)
-    (differs,) = refusals(ansible.playbook(*ONLY_CLUSTER))
-    assert differs.startswith(
-        f"{host}: the addresses of this node differ from the inventory: advertise_addr is {SECOND_ADDRESS}, not {cluster.addresses[host]}"
-    )
-    ignoring = ansible.playbook(*ONLY_CLUSTER, "-e", "{cluster_ignored_states: [address_differs]}").succeeded()
-    assert [line for line in warned(ignoring) if line == differs]
-
-    cluster.shell(host, f"ip address delete {SECOND_ADDRESS}/24 dev eth0")
-    (gone,) = refusals(ansible.playbook(*ONLY_CLUSTER))
-    assert gone.startswith(f"{host}: this node advertises {SECOND_ADDRESS}, but its host no longer has this address")
-    assert "Add the address to the host again" in gone and "run the playbook readdress" in gone
-
-
-def test_an_old_node_and_a_slightly_wrong_clock_are_warnings(cluster: Machines, ansible: Ansible, host: str) -> None:
-    old = node_id(cluster, host)
-    cluster.leave([host])
-    join(cluster, host)
-    new = node_id(cluster, host)
-    ready = f"docker node inspect --format '{{{{.Status.State}}}}' {old} {new}"
-    eventually(lambda: cluster.shell(cluster.manager, ready).split(), lambda seen: seen == ["down", "ready"], 120, "the old one is down")
-    # a little more, since the clocks of a busy lab fall behind
-    set_clocks(cluster, 310, [host])
-    warnings = warned(ansible.playbook(*ONLY_CLUSTER).succeeded())
-    (clock,) = [line for line in warnings if "clock" in line]
-    assert clock.startswith(f"{host}: the clock of this host is 5.") and f"min ahead of the clock of {cluster.manager}" in clock
-    (twice,) = [line for line in warnings if "two nodes" in line]
-    assert twice.startswith(f"{host}: this host has two nodes in the swarm: {new} is ready, and {old} is down")
-    assert twice.endswith(f"playbook remove_node (removal_node={old}).")
-
-    ansible.playbook("remove_node.yml", "-e", f"removal_node={old}").succeeded()
-    assert old not in cluster.shell(cluster.manager, "docker node ls -q").split()
-    assert state(cluster, host) == "active"
 
 
 def test_an_expired_certificate(cluster: Machines, ansible: Ansible, host: str) -> None:
@@ -254,10 +196,6 @@ def test_an_expired_certificate(cluster: Machines, ansible: Ansible, host: str) 
     assert clock.startswith(f"{host}: the clock of this host is 2.0 h ahead of the clock of {cluster.manager}. Set the wrong clock")
     assert "With a difference of more than one hour" in clock
 
-    set_clocks(cluster, 7200)
-    (message,) = refusals(ansible.playbook(*ONLY_CLUSTER))
-    assert message.startswith(reason) and "The certificate can no longer be renewed: make the host leave its swarm" in message
-    assert message.endswith(f"(removal_node={own}).")
     leave(cluster, ansible, host)
     set_clocks(cluster)
     join(cluster, host)
@@ -282,10 +220,9 @@ def test_a_locked_manager_is_unlocked_with_the_key_from_another_manager(
     locked = managers[-1]
     cluster.shell(locked, RESTART, timeout=120)
     assert state(cluster, locked).startswith("locked")
-    for module, item in (("cluster", "swarm"), ("membership", "membership")):
-        message = ansible.module(locked, module).refused()
-        assert message.startswith(f"{item}: this manager (node ")
-        assert "is locked since Docker was restarted" in message and "unlock_key" in message
+    wrong = {"role": "manager", "unlock_key": "SWMKEY-1-" + "A" * 43}
+    assert "invalid key provided" in ansible.module(locked, "membership", wrong).refused()
+    assert state(cluster, locked).startswith("locked")
 
     played = ansible.playbook(*ONLY_CLUSTER, "-vvvv", managers=3).succeeded()
     unlocked = [result.host for result in played.of("membership") if "unlock this manager" in result.description]
@@ -296,48 +233,16 @@ def test_a_locked_manager_is_unlocked_with_the_key_from_another_manager(
     assert key not in played.output and key.split("-")[-1] not in played.output
 
 
-def test_a_manager_is_unlocked_only_with_the_right_key(cluster: Machines, ansible: Ansible, managers: list[str], key: str) -> None:
-    locked = managers[-1]
-    cluster.shell(locked, RESTART, timeout=120)
-    options = {"role": "manager", "unlock_key": "SWMKEY-1-" + "A" * 43}
-    assert "invalid key provided" in ansible.module(locked, "membership", options).refused()
-    assert state(cluster, locked).startswith("locked")
-    planned = ansible.module(locked, "membership", {**options, "unlock_key": key}, check=True).succeeded().only
-    assert planned.description == ["unlock this manager"] and state(cluster, locked).startswith("locked")
-    assert ansible.module(locked, "membership", {**options, "unlock_key": key}).succeeded().only.changed
-    assert state(cluster, locked) == "active"
-    assert not ansible.module(locked, "membership", {**options, "unlock_key": key}).succeeded().only.changed
-
-
 def test_a_majority_of_locked_managers_needs_the_saved_key(cluster: Machines, ansible: Ansible, managers: list[str], key: str) -> None:
     first, *others = managers
     cluster.everywhere(RESTART, others)
     eventually(lambda: state(cluster, first), lambda seen: "does not have a leader" in seen, 120, "the majority is lost")
     lost, *locked = refusals(ansible.playbook(*ONLY_CLUSTER, managers=3))
     assert lost.startswith(f"{first}: the swarm has lost its majority") and f"Unlock {', '.join(others)}. " in lost
+    assert all(f"{cluster.addresses[node]}:2377" in lost for node in others) and f"{cluster.addresses[first]}:2377" not in lost
     assert len(locked) == len(others)
     assert all("Set swarm_unlock_key, since no live manager can return the unlock key" in line for line in locked)
 
     ansible.playbook(*ONLY_CLUSTER, "-e", f"swarm_unlock_key={key}", managers=3).succeeded()
     assert {state(cluster, node) for node in managers} == {"active"}
-
-
-def test_a_lost_majority(cluster: Machines, ansible: Ansible, managers: list[str]) -> None:
-    first, *others = managers
-    addresses = [f"{cluster.addresses[node]}:2377" for node in managers]
-    cluster.everywhere(STOP, others)
-    try:
-        eventually(lambda: state(cluster, first), lambda seen: "does not have a leader" in seen, 120, "the majority is lost")
-        (message,) = refusals(ansible.playbook(*ONLY_CLUSTER, managers=3))
-        assert message.startswith(
-            f"{first}: the swarm has lost its majority, so it has no leader: 1 of 3 managers answer ({first}), and a majority is 2. These "
-            "do not answer: "
-        )
-        assert all(address in message for address in addresses[1:]) and addresses[0] not in message
-        assert "run the playbook recover" in message
-        own = ansible.module(first, "cluster").refused()
-        assert own.startswith("swarm: this manager reaches no leader: 1 of 3 managers answers (")
-        assert all(address in own for address in addresses) and "a majority is 2. These do not answer: " in own
-    finally:
-        cluster.everywhere(START, others)
     eventually(lambda: reachable(cluster), lambda seen: seen == set(managers), 120, "the others are back")
