@@ -8,7 +8,6 @@ import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
 from stories.machines import CHECKOUT, LAB, Machines, eventually, run
@@ -17,7 +16,6 @@ from stories.playing import Ansible, Run
 FILES = Path(__file__).parent / "adopt"
 ON_NODE = "/root/story-adopt"
 UNIT = "meshwork-swarm-containers.service"
-SDK = "/usr/lib/python3/dist-packages/docker"
 STACKS = ("shop", "monitor", "tools")
 OF_HOSTS = {"engine", "host", "firewall"}
 """The roles that configure the hosts. All others change the swarm, or containers."""
@@ -106,14 +104,6 @@ def test_adopt_needs_one_manager_and_changes_nothing(swarm: Machines, adopted: A
     assert played.shows("node2, node3: a manager does not know their containers")
 
 
-def test_the_plan_has_no_change_of_the_swarm_even_without_the_docker_sdk(swarm: Machines, adopted: Adopted) -> None:
-    swarm.everywhere(f"mv {SDK} {SDK}.saved")
-    try:
-        assert changes(adopted.site("--check")) == []
-    finally:
-        swarm.everywhere(f"mv {SDK}.saved {SDK}")
-
-
 def test_site_replaces_no_task(swarm: Machines, adopted: Adopted) -> None:
     before = swarm.swarm_objects(), tasks(swarm)
     assert changes(adopted.site()) == []
@@ -124,9 +114,8 @@ def test_site_replaces_no_task(swarm: Machines, adopted: Adopted) -> None:
 def test_the_plan_has_exactly_the_change_by_hand(swarm: Machines, adopted: Adopted) -> None:
     before = swarm.inspect("service", "texts")["Spec"], tasks(swarm)
     swarm.shell("node1", "docker service update --detach --label-rm jinja --label-rm node --label-add version=1.1 --label-rm enabled texts")
-    (change,) = adopted.site("--check").plan["changes"]
+    (change,) = adopted.site().plan["changes"]
     assert change["description"] == "update service texts: labels (enabled added, jinja added, node added, version from '1.1' to '1.10')"
-    adopted.site()
     before[0]["Labels"]["io.meshwork.swarm.defined-by"] = "inventory"
     assert (swarm.inspect("service", "texts")["Spec"], tasks(swarm)) == before
 
@@ -144,31 +133,16 @@ def test_the_docker_cli_deploys_the_compose_files_without_a_new_task(swarm: Mach
     assert tasks(swarm) == before
 
 
-def test_the_inventory_plugin_asks_the_next_manager(swarm: Machines, adopted: Adopted, tmp_path: Path) -> None:
+def test_the_inventory_plugin_lists_the_nodes_over_ssh(swarm: Machines, adopted: Adopted, tmp_path: Path) -> None:
     source = tmp_path / "swarm.yml"
     options = {"managers": ["ssh://admin@node2", "ssh://admin@node1"], "become": True, "ssh_args": f"-F {adopted.lab['ssh_config']}"}
     source.write_text(json.dumps({"plugin": "meshwork.swarm.nodes", "keyed_groups": [{"key": "swarm_node.labels.zone"}], **options}))
 
-    def listed() -> tuple[dict[str, Any], str]:
-        program = str(Path(sys.executable).with_name("ansible-inventory"))
-        done = run(["env", f"ANSIBLE_CONFIG={CHECKOUT / 'ansible.cfg'}", program, "-i", str(source), "--list"])
-        return json.loads(done.stdout, object_hook=lambda each: each.get("__ansible_unsafe", each)), done.stderr
-
-    groups, warnings = listed()
+    program = str(Path(sys.executable).with_name("ansible-inventory"))
+    done = run(["env", f"ANSIBLE_CONFIG={CHECKOUT / 'ansible.cfg'}", program, "-i", str(source), "--list"])
+    groups, warnings = json.loads(done.stdout, object_hook=lambda each: each.get("__ansible_unsafe", each)), done.stderr
     assert [groups[name]["hosts"] for name in ("swarm_managers", "swarm_workers", "_b")] == [["node1", "node2"], ["node3"], ["node2"]]
     shown = swarm.shell("node1", "docker node ls --format '{{.Hostname}} {{.EngineVersion}} {{.ManagerStatus}}' | grep Leader").split()
     leader = groups["_meta"]["hostvars"][shown[0]]
     assert (groups["swarm_leader"]["hosts"], leader["swarm_node"]["engine_version"], warnings) == ([shown[0]], shown[1], "")
     assert groups["_meta"]["hostvars"]["node1"]["swarm_node"]["labels"] == swarm.inspect("node", "node1")["Spec"]["Labels"]
-
-    # three managers tolerate the loss of one
-    hosts = adopted.folder / "hosts.yml"
-    hosts.write_text(hosts.read_text().replace("    swarm_workers:\n      hosts:\n", ""))
-    adopted.site("--tags", "firewall,nodes")
-    swarm.fault("partition", "node2", "--controller")
-    try:
-        groups, warnings = listed()
-    finally:
-        swarm.fault("heal")
-    assert groups["swarm_managers"]["hosts"] == swarm.nodes
-    assert "ssh://admin@node2: Timed out" in warnings

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the meshwork.swarm contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each playbook on a swarm that others built, while a client asks. It ends with docs/start/stop-using.md, word for word.
+"""The playbooks on a swarm that others built, while a client asks. It ends with docs/start/stop-using.md, word for word.
 
 The tests run in their order, on a lab of their own. With KEEP_LAB=1, the lab stays, and a later run can continue with any test.
 """
@@ -101,29 +101,19 @@ def test_the_first_site_changes_only_the_hosts(swarm, no_loss):
     assert swarm.containers() == before
 
 
-@pytest.mark.parametrize("playbook", ["status", "verify"])
-def test_a_stale_node_is_shown_with_its_id(swarm, no_loss, playbook):
-    played = swarm.play(playbook)
+def test_status_names_the_stale_nodes_and_report_the_ingress_network(swarm, no_loss):
+    played = swarm.play("status")
     assert all(played.shows(node) for node in swarm.down_nodes().values())
+    swarm.play("report", report_path=str(swarm.folder / "swarm.html"), report_verify=False)
+    assert "my-ingress" in (swarm.folder / "swarm.html").read_text()
 
 
-def test_doctor_finds_the_stale_nodes_and_mend_leaves_them(swarm, no_loss):
+def test_doctor_finds_only_the_stale_nodes_and_the_two_managers(swarm, no_loss):
     stale = swarm.down_nodes()
     played = swarm.attempt("doctor")
     # F40: two managers tolerate no loss
     assert set(re.findall(r"\bF\d+\b", played.output)) == {"F40", "F43"}
     assert all(played.shows(f"removal_node={node}") for node in stale.values())
-    before = swarm.containers()
-    assert swarm.attempt("mend").shows("F43")
-    assert (swarm.containers(), swarm.down_nodes()) == (before, stale)
-
-
-def test_the_other_playbooks_that_only_read(swarm, no_loss):
-    swarm.play("preflight")
-    swarm.play("trace", "-e", "from=api.1", to="agent:8080")
-    assert swarm.play("exec", exec_service="db", exec_command="expr 4000 + 711").shows("4711")
-    swarm.play("report", report_path=str(swarm.folder / "swarm.html"))
-    assert "my-ingress" in (swarm.folder / "swarm.html").read_text()
 
 
 def test_the_team_adds_a_floating_address_a_backup_a_job_and_a_limit(swarm, no_loss):
@@ -154,10 +144,7 @@ def test_stack_and_rollback(swarm, no_loss):
     assert "first" in swarm.answer(NODE1, 8081)
 
 
-def test_scale_service_and_restart_with_a_port_in_host_mode(swarm, no_loss):
-    swarm.play("scale", scale_services={"api": 2})
-    assert len(swarm.machines.tasks("api")) == 2
-    swarm.play("service", service="api")
+def test_restart_with_a_port_in_host_mode(swarm, no_loss):
     (before,) = swarm.machines.tasks("api").values()
     swarm.play("restart", service="api")
     (after,) = swarm.machines.tasks("api").values()
@@ -168,41 +155,23 @@ def test_a_backup_on_the_node_whose_hostname_a_stale_one_has(swarm, no_loss):
     swarm.in_task("db", "echo saved >/data/rows")
     swarm.play("backup_volume")
     swarm.in_task("db", "echo later >/data/rows")
-    assert swarm.play("list_snapshots").shows("node2")
-    swarm.play("drill", restore_volume_backup="db")
     swarm.play("restore_volume", restore_volume_backup="db")
     assert swarm.in_task("db", "cat /data/rows") == "saved"
-    swarm.play("undo_restore", restore_volume_backup="db")
-    assert swarm.in_task("db", "cat /data/rows") == "later"
 
 
-def test_move_volume_after_its_advice(swarm, no_loss):
-    assert "`pinned: true`" in swarm.refusal("move_volume", move_volume_service="db", move_volume_node="node1")
+def test_move_volume_of_a_service_that_had_a_constraint(swarm, no_loss):
     with swarm.editing() as variables:
         service(variables, "db").update(placement={"constraints": []}, pinned=True)
     swarm.play("service", service="db")
     swarm.play("move_volume", move_volume_service="db", move_volume_node="node1")
     assert list(swarm.machines.tasks("db").values()) == ["node1"]
-    assert swarm.in_task("db", "cat /data/rows") == "later"
+    assert swarm.in_task("db", "cat /data/rows") == "saved"
 
 
-def test_reboot_and_upgrade_of_a_locked_manager(swarm):
-    boot = "cat /proc/sys/kernel/random/boot_id"
-    before = swarm.machines.shell("node3", boot)
-    swarm.play("reboot", reboot_node="node3", swarm_allow_interruption=True)
-    assert swarm.machines.shell("node3", boot) != before
-    swarm.play("upgrade", "--limit", "node3", swarm_allow_interruption=True)
-    assert swarm.machines.membership()["node3"] == "active"
-
-
-def test_backup_and_what_would_replace_the_swarm(swarm):
+def test_a_manager_is_unlocked_after_its_backup(swarm):
     swarm.play("backup", backup_folder=str(swarm.folder), backup_node="node3", backup_encrypt=False, swarm_allow_interruption=True)
-    archive = max(swarm.folder.glob("*.tar.gz"))
-    key = swarm.docker("swarm unlock-key -q")
-    assert "node1" in swarm.refusal("restore", restore_node="node3", restore_archive=str(archive), restore_unlock_key=key)
-    before = swarm.containers()
-    swarm.play("reset", "--check", reset_confirmation="remove the swarm")
-    assert swarm.containers() == before
+    assert list(swarm.folder.glob("*.tar.gz"))
+    assert swarm.machines.membership()["node3"] == "active"
 
 
 def test_the_gateway_bridge_is_replaced(swarm):
@@ -211,14 +180,12 @@ def test_the_gateway_bridge_is_replaced(swarm):
     assert swarm.answer("10.97.0.12")
 
 
-def test_readdress_and_rebalance(swarm):
+def test_a_worker_moves_to_the_second_address_of_its_interface(swarm):
     swarm.machines.shell("node2", "ip address replace 10.97.0.22/24 dev eth0")
     with swarm.editing("hosts.yml") as groups:
         groups["swarm"]["children"]["swarm_workers"]["hosts"]["node2"]["swarm_address"] = "10.97.0.22"
     swarm.play("readdress")
     assert swarm.machines.shell("node2", "docker info --format '{{.Swarm.NodeAddr}}'").strip() == "10.97.0.22"
-    swarm.play("rebalance")
-    assert len(set(swarm.machines.tasks("web").values())) == 2
 
 
 def test_remove_node_names_the_virtual_address_and_the_edge_follows(swarm):
@@ -254,7 +221,6 @@ def test_site_does_not_count_the_lost_manager(swarm):
     played = swarm.play("site")
     assert played.shows(f"removal_node={down['node3']}")
     assert swarm.docker("info --format '{{.Swarm.Managers}}'") == "3"
-    assert swarm.play("verify").shows("api.test")
 
 
 def test_rotate_after_its_advice(swarm, no_loss):

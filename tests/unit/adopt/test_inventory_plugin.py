@@ -109,6 +109,18 @@ def test_the_next_manager_is_asked(inventory: Inventory, tmp_path: Path) -> None
             assert inventory(managers=[*failing[:2], manager], tls=False)["swarm_workers"] == ["node3"]
 
 
+def test_a_manager_that_is_silent_over_ssh_times_out(inventory: Inventory, folder: Path) -> None:
+    with socket.socket(socket.AF_UNIX) as silent:
+        (folder / "ssh.sock").unlink(missing_ok=True)
+        silent.bind(str(folder / "ssh.sock"))
+        silent.listen()
+        try:
+            with pytest.raises(AnsibleParserError, match="ssh://silent: Timed out"):
+                inventory(managers=["ssh://silent"], timeout=1)
+        finally:
+            (folder / "ssh.sock").unlink()
+
+
 def test_ssh_runs_the_docker_cli_on_the_manager(inventory: Inventory, folder: Path) -> None:
     with served(RecordedEngine(), folder / "ssh.sock"):
         found = inventory(managers=["ssh://admin@up:2222"], ssh_args="-F 'my config'", become=True)
