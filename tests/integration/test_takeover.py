@@ -19,7 +19,7 @@ from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.packages import offer
 from stories.playing import LOGS, Ansible, Run
 from stories.requests import Requests
-from stories.watching import PATIENT, polled
+from stories.watching import PATIENT, knocked, polled
 from stories.wire import ESP, VXLAN, captured
 
 NAME = f"{LAB_NAME}-takeover"
@@ -164,13 +164,19 @@ def test_site_replaces_the_guard_and_no_task(swarm: Swarm, machines: Machines, t
     read_guard = f"systemctl is-active --quiet {GUARD} && systemctl show {GUARD} --property MainPID --value"
     guards = machines.everywhere(read_guard)
     tasks = swarm.all_tasks()
-    with captured(machines, tmp_path / "wire.pcap") as capture, polled(machines, [PORT, STACK_PORT], PATIENT, interval=0.5) as answers:
+    closed = [f"{address}:{port}" for address in machines.addresses.values() for port in (2377, 7946)]
+    with (
+        captured(machines, tmp_path / "wire.pcap") as capture,
+        polled(machines, [PORT, STACK_PORT], PATIENT, interval=0.5) as answers,
+        knocked(machines, closed, tmp_path) as accepted,
+    ):
         swarm.play("site").succeeded()
     encrypted, cleartext = capture.count(ESP), capture.count(VXLAN)
     figures.append(f"site after {RELEASE}: {answers.failed} of {answers.total} requests failed, {encrypted} ESP, {cleartext} cleartext")
     assert answers.failed == 0
     assert encrypted > 0
     assert cleartext == 0
+    assert accepted == {}
     for node, process in machines.everywhere(read_guard).items():
         assert process != guards[node]
     assert swarm.all_tasks() == tasks
