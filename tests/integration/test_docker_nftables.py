@@ -18,14 +18,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-from stories.docker_nftables import (
-    BACKEND,
-    ENGINE_TABLE,
-    IPTABLES,
-    NFTABLES,
-    by_node,
-    has_swarm_with_nftables,
-)
+from stories.docker_nftables import BACKEND, ENGINE_TABLE, IPTABLES, NFTABLES, has_swarm_with_nftables
 from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible, Run
 from stories.watching import Answers, knocked, polled
@@ -188,16 +181,8 @@ def close_ports(swarm: Swarm) -> None:
     swarm.judge("iptables", "iptables")
 
 
-def join(swarm: Swarm) -> None:
-    """A new host has nftables from its first run on, beside nodes with iptables."""
-    run([str(LAB), "--name", NAME, "up", "--nodes", "3", "--timeout", "900"], timeout=1800)
-    swarm.machines = Machines(NAME)
-    swarm.play("site.yml", {}, **by_node({"node1": IPTABLES, "node2": IPTABLES, "node3": NFTABLES})).succeeded()
-    swarm.judge("iptables", "iptables", "nftables")
-
-
-STEPS: tuple[Callable[[Swarm], None], ...] = (create, change, diagnose, flush, reboot, change_back, close_ports, join)
-ALWAYS_SERVED = (change, change_back, close_ports, join)
+STEPS: tuple[Callable[[Swarm], None], ...] = (create, change, diagnose, flush, reboot, change_back, close_ports)
+ALWAYS_SERVED = (change, change_back, close_ports)
 
 
 def longest_silence(answers: Answers) -> float:

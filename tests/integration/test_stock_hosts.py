@@ -18,7 +18,7 @@ import pytest
 from changes.rows import Json
 from stock_hosts.hosts import FOUNDERS, HOSTS
 from stock_hosts.judge import website
-from stock_hosts.steps import STEPS, UNTOUCHED, Step, Swarm, prepare_founders
+from stock_hosts.steps import STEPS, UNTOUCHED, Step, Swarm
 from stories.docker_nftables import by_node
 from stories.earlier_release import Release
 from stories.machines import CHECKOUT, LAB, LAB_NAME, Machines, run
@@ -90,7 +90,7 @@ def with_firewalls(text: str, machines: Machines) -> str:
 def test_each_host_works_after_each_step(machines: Machines, play: Play, tmp_path: Path, figures: list[str]) -> None:
     swarm = Swarm(machines, play, tmp_path)
     if not FROM:
-        prepare_founders(swarm)
+        swarm.prepare(FOUNDERS)
     first = [step.name for step in STEPS].index(FROM) if FROM else 0
     with website(machines, tmp_path / "website"):
         for step in STEPS[first:]:

@@ -64,13 +64,6 @@ FOUNDERS = {
         reload="systemctl reload nftables",
         flushes=True,
     ),
-    "node5": Host(
-        "netfilter-persistent",
-        enable="DEBIAN_FRONTEND=noninteractive apt-get install -qy iptables-persistent",
-        check="systemctl is-active netfilter-persistent && test -s /etc/iptables/rules.v4",
-        reload="netfilter-persistent reload",
-        flushes=True,
-    ),
 }
 DOCKER_NFTABLES = Host(
     "Docker's nftables",
@@ -81,9 +74,17 @@ DOCKER_NFTABLES = Host(
     daemon=NFTABLES,
 )
 if has_swarm_with_nftables():
-    FOUNDERS["node6"] = DOCKER_NFTABLES
-# Until its reload, the host with netfilter-persistent is like this one. So this one can miss the first steps.
-NEWCOMERS = {f"node{len(FOUNDERS) + 1}": Host("no firewall", enable="true", check="iptables --version | grep nf_tables")}
+    FOUNDERS["node5"] = DOCKER_NFTABLES
+# Until its reload, this host is like one without a firewall, as in all other stories. So it can miss the first steps.
+NEWCOMERS = {
+    f"node{len(FOUNDERS) + 1}": Host(
+        "netfilter-persistent",
+        enable="DEBIAN_FRONTEND=noninteractive apt-get install -qy iptables-persistent",
+        check="systemctl is-active netfilter-persistent && test -s /etc/iptables/rules.v4",
+        reload="netfilter-persistent reload",
+        flushes=True,
+    )
+}
 HOSTS = FOUNDERS | NEWCOMERS
 
 

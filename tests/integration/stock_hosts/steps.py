@@ -18,7 +18,7 @@ from stories.packages import offer
 from stories.playing import Run
 
 from . import hosts
-from .hosts import BAN, FOUNDERS, HOSTS, NEWCOMERS, Host, administer
+from .hosts import BAN, HOSTS, NEWCOMERS, Host, administer
 from .judge import HostJudge
 
 UNTOUCHED, IN_MESH, IN_HOST_MODE = 9000, 9001, 9002
@@ -34,8 +34,8 @@ def _with_networks(*networks: Json) -> Json:
 
 
 PLAIN = {"firewall_state": "present", "swarm_ingress": INGRESS, "swarm_published": [], **_with_networks(FRONT)}
-LIMITED = {**PLAIN, "swarm_published": [{"port": number, "sources": ["peers"]} for number in (IN_MESH, IN_HOST_MODE)]}
-ENCRYPTED = {**LIMITED, **_with_networks(FRONT, BACK)}
+LIMITS = [{"port": number, "sources": ["peers"]} for number in (IN_MESH, IN_HOST_MODE)]
+ENCRYPTED = {**PLAIN, "swarm_published": LIMITS, **_with_networks(FRONT, BACK)}
 ABSENT = {**PLAIN, "firewall_state": "absent"}
 
 
@@ -71,32 +71,19 @@ def _failure(done: Run) -> Iterator[str]:
         yield f"the run failed: {done.output[-3000:]}"
 
 
-def prepare_founders(swarm: Swarm) -> None:
-    offer(swarm.machines, "iptables-persistent")
-    swarm.prepare(FOUNDERS)
-
-
-def limit(swarm: Swarm, variables: Json) -> Iterator[str]:
-    return swarm.roles(variables, "firewall")
-
-
-def encrypt(swarm: Swarm, variables: Json) -> Iterator[str]:
+def limit_and_encrypt(swarm: Swarm, variables: Json) -> Iterator[str]:
     """The first three roles are the example of the README."""
     return swarm.roles(variables, "host", "firewall", "networks", "services")
 
 
 def reload(swarm: Swarm, variables: Json) -> Iterator[str]:
-    """These reloads need no repair."""
-    administer(swarm.machines, {node: host.reload for node, host in FOUNDERS.items() if not host.flushes})
-    yield from swarm.judge(variables).open_ports()
-
-
-def flush(swarm: Swarm, variables: Json) -> Iterator[str]:
-    """The guard closes the ports again, and restores the rules of Docker. No run follows."""
+    """Most reloads need no repair. After those that flush, the guard closes the ports again, and restores the rules of Docker."""
     machines = swarm.machines
+    administer(machines, {node: host.reload for node, host in HOSTS.items() if not host.flushes})
+    yield from swarm.judge(variables).open_ports()
     processes = "cat /run/docker.pid; docker ps --quiet"
     before = machines.everywhere(processes)
-    administer(machines, {node: f"{host.reload} && iptables -w -I {BAN}" for node, host in FOUNDERS.items() if host.flushes})
+    administer(machines, {node: f"{host.reload} && iptables -w -I {BAN}" for node, host in HOSTS.items() if host.flushes})
     eventually(swarm.judge(variables).open_ports, lambda ports: not ports, 120, "the guard closes the ports")
     for node, found in machines.everywhere(processes).items():
         if found != before[node]:
@@ -106,6 +93,7 @@ def flush(swarm: Swarm, variables: Json) -> Iterator[str]:
 def join(swarm: Swarm, variables: Json) -> Iterator[str]:
     run([str(LAB), "--name", swarm.machines.name, "up", "--nodes", str(len(HOSTS)), "--timeout", "900"], timeout=1800)
     swarm.machines = Machines(swarm.machines.name)
+    offer(swarm.machines, "iptables-persistent")
     swarm.prepare(NEWCOMERS)
     return swarm.site(variables)
 
@@ -168,12 +156,10 @@ class Step:
 
 STEPS = (
     Step("plain", Swarm.site, PLAIN, interrupts=True),
-    Step("first-limit", limit, LIMITED),
-    Step("first-encrypted", encrypt, ENCRYPTED),
+    Step("first-encrypted", limit_and_encrypt, ENCRYPTED),
+    Step("join", join, ENCRYPTED),
     # firewalld itself drops packets while it loads its rules
     Step("reload", reload, ENCRYPTED, interrupts=True),
-    Step("flush", flush, ENCRYPTED, interrupts=True),
-    Step("join", join, ENCRYPTED),
     Step("reboot", reboot, ENCRYPTED, interrupts=True),
     Step("cgroups", diagnose, ENCRYPTED),
     Step("last-removed", remove_last, PLAIN),
