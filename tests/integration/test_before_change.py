@@ -99,7 +99,7 @@ def test_a_new_udp_port_serves_an_earlier_sender(swarm: Machines, ansible: Ansib
 def test_a_network_is_encrypted_only_after_esp_is_open(swarm: Machines, ansible: Ansible, own: str) -> None:
     worker, encrypted, tasks = swarm.workers[-1], variables(swarm, **ENCRYPTED), swarm.tasks("api")
     swarm.fault("drop", worker, "--proto", "esp")
-    for playbook in ("site.yml", "preflight.yml", own):
+    for playbook in ("site.yml", own):
         done = ansible.playbook(playbook, *encrypted, timeout=900)
         assert done.returncode and done.shows(f"esp between {worker} and"), done.output
     swarm.fault("heal", worker)

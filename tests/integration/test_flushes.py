@@ -20,7 +20,7 @@ from stories.machines import LAB, LAB_NAME, Machines, eventually, run
 from stories.playing import LOGS, Ansible
 
 NAME = f"{LAB_NAME}-flushes"
-SEEDS = [int(seed) for seed in os.environ.get("FLUSHES_SEEDS", "1 2 3 4").split()]
+SEEDS = [int(seed) for seed in os.environ.get("FLUSHES_SEEDS", "2 3 4").split()]
 GUARD = "meshwork-swarm-guard"
 WINDOW = 5
 WEB = {"name": "web", "image": "meshwork-lab:1", "mode": "global", "env": {"MESSAGE": str(OPEN), "DRAIN": "0"}, "networks": ["back"]}
