@@ -193,7 +193,11 @@ def test_a_plan_for_200_hosts_takes_less_than_a_second(closed: NftablesDefaultDr
     # If iptables is installed, the module also reads Docker's published ports from it, for each address family.
     families = [program for program in ("iptables-save", "ip6tables-save") if shutil.which(program, path=SEARCH_PATH)]
     docker = 0 if "iptables-save" not in families else len(families) if os.path.exists("/proc/net/if_inet6") else 1
-    reading = 2 + docker
-    assert max(runs) <= 2 * reading + 2, "read, one transaction, start of the unit, read again"
-    assert runs[2] == reading
+    # the chains, and the table `legacy`, whose policy does not tell whether it is in use
+    choice_of_backend = 2
+    # the ruleset, and the table filter of iptables
+    reading = 1 + bool(docker)
+    unchanged = choice_of_backend + docker + reading
+    changed = unchanged + 1 + reading
+    assert runs == [changed + 2, changed, unchanged], "read, one transaction, at first the two commands of the unit, read again"
     assert max(costs) < 1, costs
