@@ -22,7 +22,8 @@ MAKE = ("make", "--no-print-directory")
 BESIDE_A_LAB = 5
 """The niceness of the phases without a lab. They can use all cores later, but the lab takes one step after the other."""
 SOAK_SEEDS = (1, 2)
-"""Two consecutive seeds cover all operations."""
+SOAK_STEPS = 9
+"""With this many steps, the seeds run each operation once."""
 ONLY_BY_NAME = ("properties", "fuzz")
 """These parts of `make check` draw new examples each time."""
 
@@ -96,7 +97,7 @@ def of_release() -> list[Part]:
         Part("contract", pytest("contract", contract, "-m", "lab"), [contract]),
         Part("firewall-matrix", ("sh", "-c", matrix), firewall_matrix.FILES),
         _story(STORIES / "firewall" / "test_nftables.py"),
-        *(Part(f"soak-{seed}", (*MAKE, "soak", f"SEED={seed}"), ["tests/soak"]) for seed in SOAK_SEEDS),
+        *(Part(f"soak-{seed}", (*MAKE, "soak", f"SEED={seed}", f"STEPS={SOAK_STEPS}"), ["tests/soak"]) for seed in SOAK_SEEDS),
         *_faults(),
     ]
     return sorted([*scenarios, *stories, *others], key=lambda part: (part.shares_cluster, part.injects_faults))
