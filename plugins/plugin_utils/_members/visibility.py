@@ -14,6 +14,7 @@ from typing import Any
 from ...module_utils._base.core.node_names import Identity, match_names
 from ...module_utils._base.core.table import Document
 from ...module_utils._base.core.values import host_part
+from ...module_utils._base.core.wording import list_names
 from ...module_utils._cluster.membership.addresses import is_address
 from .._results.common import LIVE_MANAGER_INFO
 from .reported import ReportedCluster, ReportedHost, read_host
@@ -82,9 +83,7 @@ class View:
         return [host.name for host in self.hosts if host.name in self.run and not host.member]
 
 
-def read_view(
-    inventory: Sequence[Document], run: Sequence[str], targeted: Sequence[str], managers: Sequence[str], networks: Sequence[Document] = ()
-) -> View:
+def read_view(inventory: Sequence[Document], run: Sequence[str], targeted: Sequence[str], managers: Sequence[str]) -> View:
     """Return the view from the variables of all hosts in the inventory, with `live_manager_info` from the role live_manager.
 
     `targeted` are the hosts for which the play was started, and `run` those that have not failed. Raises KeyError or TypeError if a value
@@ -113,7 +112,6 @@ def read_view(
         live=live,
         info=info,
         addresses=_addresses(inventory, managers),
-        networks=tuple(networks),
         errors=errors,
         become_failed=any((LIVE_MANAGER_INFO.of(host)).get("become_failed") for host in inventory),
         lost=tuple(lost),
@@ -318,4 +316,4 @@ def _extend_limit(hosts: Sequence[str]) -> str:
 
 
 def _names(hosts: Sequence[str]) -> str:
-    return ", ".join(hosts[:MAX_NAMES]) + (f" and {len(hosts) - MAX_NAMES} more" if len(hosts) > MAX_NAMES else "")
+    return list_names(hosts, MAX_NAMES)

@@ -67,7 +67,7 @@ class Records:
             rows=self.rows,
         )
 
-    def row(self, option: str, path: str, since: tuple[int, int] = (1, 41)) -> Row:
+    def row(self, option: str, path: str) -> Row:
         """Return the row of such an option, a list at `path` in the Engine's JSON."""
         *parents, name = path.split("/")
 
@@ -75,7 +75,7 @@ class Records:
             level = table.nested(document, parents)
             level[name] = self.put(level.get(name) or (), value)
 
-        return Row(option, path, self.kind(), absent=(), since=since, put=put)
+        return Row(option, path, self.kind(), absent=(), put=put)
 
     def name(self, entry: Mapping[str, Any]) -> tuple[Any, ...]:
         """Return the values that identify an entry."""

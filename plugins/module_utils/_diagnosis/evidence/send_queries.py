@@ -46,7 +46,7 @@ _DOMAIN = re.compile(r"[\w-]{1,63}(?:\.[\w-]{1,63})*", re.ASCII)
 class NameserverQuery(Exchange):
     """A query to a nameserver. `error` is "" after any response."""
 
-    def __init__(self, namespace: Namespace, server: tuple[str, int], name: str, seconds: float = QUERY_SECONDS) -> None:
+    def __init__(self, namespace: Namespace, server: tuple[str, int], name: str) -> None:
         super().__init__()
         self.error = ""
         self.timed_out = False
@@ -54,19 +54,18 @@ class NameserverQuery(Exchange):
         self._namespace = namespace
         self._server = server
         self._name = name
-        self._seconds = seconds
         self._until = 0.0
         self._identifier = int.from_bytes(os.urandom(2), "big")
 
     def start(self, now: float) -> None:
         self.socket = self._namespace.socket(socket.AF_INET6 if ":" in self._server[0] else socket.AF_INET, socket.SOCK_DGRAM)
         self.socket.connect(self._server)
-        self._until = now + self._seconds
+        self._until = now + QUERY_SECONDS
         self.on_timeout(now)
 
     def on_timeout(self, now: float) -> None:
         if now >= self._until:
-            self.error = f"no response within {self._seconds:g} s"
+            self.error = f"no response within {QUERY_SECONDS:g} s"
             self.done = self.timed_out = True
         elif self.socket is not None:
             self.socket.send(dns.query(self._identifier, self._name))

@@ -35,7 +35,6 @@ class ProbedNode:
     hostname: str
     address: str
     state: str
-    role: str
     windows: bool = False
     is_stale: bool = False
 
@@ -187,7 +186,7 @@ def _list(given: Mapping[str, Any], name: str) -> Sequence[Any]:
 
 def _node(node: Mapping[str, Any]) -> ProbedNode:
     address = without_prefix(node.get("address") or "")
-    return ProbedNode(node["id"], node["hostname"], address, _text(node, "state"), _text(node, "role"), node.get("os") == WINDOWS)
+    return ProbedNode(node["id"], node["hostname"], address, _text(node, "state"), node.get("os") == WINDOWS)
 
 
 def _network(network: Mapping[str, Any]) -> Network:

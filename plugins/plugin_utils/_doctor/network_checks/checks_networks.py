@@ -27,8 +27,8 @@ from .network_fixes import mtu_fix, subnet_fix
 SWARM = "swarm"
 
 
-def _case(finding: Finding, network: str, *causes: str, hosts: Sequence[str] = ()) -> Case:
-    return Case(finding, NETWORK, frozenset(hosts), frozenset((network,)), frozenset(causes))
+def _case(finding: Finding, network: str, *causes: str) -> Case:
+    return Case(finding, NETWORK, frozenset(), frozenset((network,)), frozenset(causes))
 
 
 def check_allocation(cluster: Cluster) -> Iterator[Case]:

@@ -4,6 +4,7 @@
 """The part of the swarm that a run can read. The tests of the playbooks are in tests/unit/playbooks."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -16,7 +17,7 @@ REQUIREMENTS = ("swarm", "members", "manager", "managers", "join", "firewalls", 
 
 
 def swarm_view(inventory, run, targeted, managers, networks=()):
-    return show_view(read_view(inventory, run, targeted, managers, networks))
+    return show_view(replace(read_view(inventory, run, targeted, managers), networks=tuple(networks)))
 
 
 def host(number: int, **membership: Any) -> dict[str, Any]:
