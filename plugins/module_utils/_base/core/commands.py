@@ -56,6 +56,16 @@ class RemoveFolder:
         return f"remove {self.path} if it is empty"
 
 
+@dataclass(frozen=True)
+class Work:
+    """Work on the host itself, in place of an Engine call."""
+
+    description: str
+
+    def __str__(self) -> str:
+        return self.description
+
+
 Action = Union[Command, WriteFile, RemoveFile, RemoveFolder]
 
 

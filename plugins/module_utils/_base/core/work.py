@@ -15,6 +15,7 @@ from .plan import Plan, Problem, Step
 from .progress import Watch
 from .read_controller import Controller
 from .sensitive import hide_change
+from .wording import list_names
 
 State = TypeVar("State")
 MAX_OBJECTS = 5
@@ -110,8 +111,7 @@ class Reconciliation(ABC, Generic[State]):
 
 def _objects(steps: Sequence[Step]) -> str:
     """Name the steps' objects for a diff's header."""
-    items = list(dict.fromkeys(step.item for step in steps))
-    return ", ".join(items[:MAX_OBJECTS]) + (f" and {len(items) - MAX_OBJECTS} more" if len(items) > MAX_OBJECTS else "")
+    return list_names(list(dict.fromkeys(step.item for step in steps)), MAX_OBJECTS)
 
 
 class Outcome:

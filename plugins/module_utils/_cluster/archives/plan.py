@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from ..._base.core.bridge_subnets import LocalAddresses
+from ..._base.core.commands import Work
 from ..._base.core.item import Item
 from ..._base.core.plan import Call, Plan, Problem, Step
 from ..membership.first_bridge import with_first_bridge
@@ -23,16 +24,6 @@ BACKUP = "backup"
 RESTORE = "restore"
 REPLACE = "set restore_replace to the name of this host, or replace: true for the module"
 NOT_ENCRYPTED = "this file on the host has the secrets and the CA key in cleartext"
-
-
-@dataclass(frozen=True)
-class Work:
-    """Work on the host itself, in place of an Engine call."""
-
-    description: str
-
-    def __str__(self) -> str:
-        return self.description
 
 
 STOP = Work("systemctl stop docker.socket docker.service")

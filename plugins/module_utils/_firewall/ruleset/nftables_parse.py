@@ -183,7 +183,7 @@ def _values(words: str, right: Any) -> str:
     protocol, _blank, part = words.partition(" ")
     if protocol in ADDRESS and part in ("saddr", "daddr") and not (isinstance(right, str) and right.startswith("@")):
         try:
-            return in_braces(format_addresses(_ranges(members)))
+            return in_braces(format_addresses(subnet_ranges(members)))
         except (KeyError, TypeError, ValueError):
             return ""
     if part == "dport" and isinstance(right, dict) and "range" in right:
@@ -202,7 +202,8 @@ def in_braces(values: Sequence[str]) -> str:
     return values[0] if len(values) == 1 else f"{{ {', '.join(values)} }}"
 
 
-def _ranges(members: Sequence[Any]) -> list[tuple[int, int, int]]:
+def subnet_ranges(members: Sequence[Any]) -> list[tuple[int, int, int]]:
+    """Return the address family, the first and the last address of each subnet or range, for `format_addresses`."""
     found: list[tuple[int, int, int]] = []
     for member in members:
         if isinstance(member, dict) and "range" in member:
@@ -213,11 +214,6 @@ def _ranges(members: Sequence[Any]) -> list[tuple[int, int, int]]:
             first, last = network[0], network[-1]
         found.append((first.version, int(first), int(last)))
     return found
-
-
-def subnet_ranges(subnets: Sequence[str]) -> list[tuple[int, int, int]]:
-    """Return the address family, the first and the last address of each subnet, for `format_addresses`."""
-    return _ranges(subnets)
 
 
 def format_addresses(ranges: Sequence[tuple[int, int, int]]) -> list[str]:

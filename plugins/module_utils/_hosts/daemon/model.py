@@ -101,7 +101,7 @@ def _changes(before: Settings, after: Settings, prefix: str) -> tuple[str, ...]:
             found.append(f"remove {key} (was {_text(old)})")
         elif name not in before:
             found.append(f"set {key} to {_text(new)}")
-        elif not _same(old, new):
+        elif not same_settings(old, new):
             found.append(f"change {key} from {_text(old)} to {_text(new)}")
     return tuple(found)
 
@@ -110,14 +110,9 @@ def _text(value: Any) -> str:
     return value_text(mask(value)) if isinstance(value, (Mapping, list)) else json.dumps(mask(value))
 
 
-def _same(one: Any, other: Any) -> bool:
-    """Return whether two values are equal in JSON, where true and 1 differ."""
+def same_settings(one: Any, other: Any) -> bool:
+    """Return whether two settings or values are the same for dockerd. In JSON, true and 1 differ."""
     return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
-
-
-def same_settings(one: Settings, other: Settings) -> bool:
-    """Return whether both settings are the same for dockerd."""
-    return _same(one, other)
 
 
 def effects(before: Settings, after: Settings) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -125,7 +120,7 @@ def effects(before: Settings, after: Settings) -> tuple[tuple[str, ...], tuple[s
     reload: list[str] = []
     restart: list[str] = []
     for name in sorted({*before, *after}):
-        if name in before and name in after and _same(before[name], after[name]):
+        if name in before and name in after and same_settings(before[name], after[name]):
             continue
         reloaded = name in RESET or (name in RELOADED and name in after) or (name == "features" and _only_buildkit(before, after))
         (reload if reloaded else restart).append(name)
@@ -142,7 +137,7 @@ def _only_buildkit(before: Settings, after: Settings) -> bool:
         return False
     old_others = {name: value for name, value in old.items() if name != "buildkit"}
     new_others = {name: value for name, value in new.items() if name != "buildkit"}
-    return _same(old_others, new_others)
+    return same_settings(old_others, new_others)
 
 
 def flag_keys(arguments: Sequence[str]) -> dict[str, str]:

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from ..._base.core.commands import Work
 from ..._base.core.own_keys import Record
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
@@ -36,16 +37,6 @@ EXPERIMENTAL_NFTABLES = (
     "If Docker does not start with it, set firewall-backend: iptables on all hosts."
 )
 WITHOUT_IPTABLES = "iptables is false, so after the next boot no published port answers, and no container reaches another host"
-
-
-@dataclass(frozen=True)
-class Work:
-    """Work on the host itself, in place of an Engine call."""
-
-    description: str
-
-    def __str__(self) -> str:
-        return self.description
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from ..._base.core import venv
-from ..._base.core.commands import Command, Commands, RemoveFile, WriteFile
+from ..._base.core.commands import Command, Commands, RemoveFile, Work, WriteFile
 from ..._base.core.engine_changes import LATEST, has_other_spi
 from ..._base.core.plan import Plan, Problem, Step
 from ..._base.core.private import mask
@@ -31,7 +31,7 @@ from .installation import (
 from .model import merge, same_settings
 from .offer import containerd_warnings, plain_version
 from .own_keys import RECORD_FILE
-from .plan import SERVICE, Daemon, RequestedDaemon, Work, plan_daemon, with_impacts, write_step
+from .plan import SERVICE, Daemon, RequestedDaemon, plan_daemon, with_impacts, write_step
 from .plan_users_and_holds import user_and_hold_problems, user_and_hold_results, user_and_hold_steps
 from .role import Role, SwarmEngines
 from .series import release, untested_lines

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from ..._base.core.commands import Work
 from ..._base.core.plan import Problem, Step
 from .holds import LOCK_PLUGIN
 from .installation import Installation, System
-from .plan import Work
 from .role import GROUP, Role
 
 

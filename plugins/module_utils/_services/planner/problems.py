@@ -14,7 +14,7 @@ from ..._base.core.plan import Problem, Step
 from ..._base.core.similar import similar_name
 from ..._base.core.stack import stack_of
 from ..._base.core.table import Difference
-from ..._base.core.wording import value_text
+from ..._base.core.wording import list_names, value_text
 from ..._networks.definitions.traits import Traits
 from ..spec.check import conflicts
 from ..spec.model import MONITOR, SECOND
@@ -51,8 +51,7 @@ def _missing_object(item: Item, kind: str, name: str, existing: Collection[str])
     if similar:
         fix = f"use {similar}, or create {name} first"
     elif existing:
-        others = f" and {len(existing) - SHOWN_NAMES} more" if len(existing) > SHOWN_NAMES else ""
-        fix = f"create it first, or use an existing {kind}: {', '.join(sorted(existing)[:SHOWN_NAMES])}{others}"
+        fix = f"create it first, or use an existing {kind}: {list_names(sorted(existing), SHOWN_NAMES)}"
     return Problem(item.where, f"{kind} {name!r} does not exist in the swarm", fix, f"planned.{kind}s")
 
 

@@ -12,6 +12,7 @@ from ....module_utils._base.core.docker_names import NEW_VXLAN
 from ....module_utils._base.core.overlay_links import vxlan_of
 from ....module_utils._base.core.table import Document
 from ....module_utils._base.core.values import overlap
+from ....module_utils._base.core.wording import list_names
 from ....module_utils._diagnosis.evidence.cluster import OVERLAY, Cluster, Endpoint, HostState
 from ....module_utils._diagnosis.evidence.namespaces import bridges_of, is_hidden, is_overlay_hidden
 from ..findings.cases import BALANCER, FORWARDING, INTERFACE, PATH, SIZE, TASKS, Case
@@ -253,5 +254,4 @@ def short_name(name: str) -> str:
 
 def _names(names: Iterable[str]) -> str:
     """Return the first names, and the number of the others."""
-    short = [short_name(name) for name in names]
-    return ", ".join(short[:SHOWN]) + (f" and {len(short) - SHOWN} more" if len(short) > SHOWN else "")
+    return list_names([short_name(name) for name in names], SHOWN)
