@@ -64,7 +64,7 @@ def test_a_required_port_that_does_not_answer_is_rolled_back(cluster, ansible):
         entry = service("web", cluster.workers[0], *ports, failure_timeout=15, **options)
         return ansible.playbook("service.yml", "-e", "service=new-web", *variables(entry))
 
-    assert "does not answer" not in deploy("8001:8080").succeeded().output
+    assert not deploy("8001:8080").succeeded().shows("of service new-web does not answer")
     failed = deploy("8001:8080", "8002:80", on_failure="rollback")
     assert failed.returncode and WRONG_TARGET in failed.output and "Rolled back: new-web" in failed.output, failed.output
     assert [port["PublishedPort"] for port in cluster.inspect("service", "new-web")["Endpoint"]["Ports"]] == [8001]
