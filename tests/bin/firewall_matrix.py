@@ -18,6 +18,17 @@ FILES = tuple(f"tests/integration/firewall/test_{name}.py" for name in ("backend
 ON_THE_LAB = ("iptables and not firewalld", "ufw", "firewalld-iptables")
 """The hosts in the lab in the order of their seats, as expressions for `pytest -k`."""
 IN_NAMESPACES = ("nftables and not firewalld", "firewalld-nftables")
+WITH_DIRECT_RULES = (
+    "test_peers_reach_the_ports_of_the_swarm",
+    "test_other_hosts_are_blocked",
+    "test_damage_is_repaired",
+    "test_rules_of_others_stay",
+    "test_only_the_sources_reach_a_published_port",
+    "test_an_unconfirmed_change_is_rolled_back",
+    "test_the_rules_survive_a_reload_of_the_firewall",
+    "test_a_range_limits_its_ports_and_stays_without_the_option",
+)
+"""The tests for firewalld-iptables, which takes over half an hour for all. It has the policies of firewalld-nftables, and direct rules."""
 
 
 def parts(nodes: int) -> Iterator[str]:
@@ -29,7 +40,8 @@ def parts(nodes: int) -> Iterator[str]:
 
 def run_tests(selected: str, nodes: int, results: Path) -> int:
     """Run the selected tests, and print the output."""
-    words = (sys.executable, "-m", "pytest", *FILES, "-k", selected, f"--junitxml={results}")
+    expression = f"({selected}) and (not firewalld-iptables or {' or '.join(WITH_DIRECT_RULES)})"
+    words = (sys.executable, "-m", "pytest", *FILES, "-k", expression, f"--junitxml={results}")
     with results.with_suffix(".txt").open("w+") as output:
         done = subprocess.run(words, env={**os.environ, "FIREWALL_NODES": str(nodes)}, stdout=output, stderr=output, check=False)
         output.seek(0)

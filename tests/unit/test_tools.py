@@ -163,6 +163,11 @@ def test_each_firewall_is_in_one_part_of_the_matrix(nodes: int, count: int) -> N
         assert len([part for part in parts if firewall in part.replace("(", "").replace(")", "").split(" or ")]) == 1
 
 
+def test_the_matrix_selects_tests_that_exist() -> None:
+    text = "".join((phases.CHECKOUT / file).read_text() for file in firewall_matrix.FILES)
+    assert [name for name in firewall_matrix.WITH_DIRECT_RULES if f"def {name}(" not in text] == []
+
+
 def test_a_test_that_fails_in_its_teardown_has_failed(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "results.xml"
     path.write_text(
