@@ -9,7 +9,7 @@ from unittest.mock import patch
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import data_steps
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data import data_change, data_steps
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.risks import DataReport
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.model import SERVICE
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import Variables
@@ -395,3 +395,10 @@ def test_database_that_is_down_after_a_failed_deploy(swarm: Swarm, monkeypatch, 
     result = swarm.run_module("services", swarm.engine, {"services": [DB | change]}, check=True)
     assert ("refused" if result["failed"] else "silent") == kind
     assert ("start without its database" in result.get("msg", "")) == result["failed"]
+
+
+def test_the_rule_searches_no_nodes_for_services_without_data(swarm: Swarm) -> None:
+    entries = [{"name": f"web{number}", "image": "web:1"} for number in range(3)]
+    with patch.object(data_change, "suitable_nodes", wraps=data_change.suitable_nodes) as search:
+        assert [swarm.deploy(*entries), swarm.deploy(*entries)] == ["silent", "silent"]
+    assert search.call_count == 0

@@ -191,7 +191,7 @@ def anonymous_volumes(change: Change) -> Iterator[Risk]:
     old, new = passing_mounts(change.old.spec), passing_mounts(change.after)
     # only a mount that a failed release has added goes without a question
     guarded = [path for path in old if path in passing_mounts(change.worked or change.old.spec)]
-    dropped = guarded if change.replaces_tasks and change.runs else []
+    dropped = guarded if guarded and change.replaces_tasks and change.runs else []
     known = [*old, *passing_mounts(change.worked or {})]
     folders = [files.folder for files in (change.old, change.new) if files.lacks_volume]
     for target in dict.fromkeys((*dropped, *(path for path in new if path not in known))):
