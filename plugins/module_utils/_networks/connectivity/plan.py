@@ -294,7 +294,9 @@ def _ports_from(here: ProbedNode, probes: Sequence[PortProbe], limited_ports: Se
             own.append(replace(probe, address=own_ipv4) if probe.is_mesh_over_ipv6 else probe)
         elif probe.port not in limited_ports and not probe.is_mesh_over_ipv6:
             others.append(probe)
-    return [*share(own, LIMIT, turn), *share(others, max(LIMIT - len(own), LIMIT // 2), turn)]
+    shared = share(others, max(LIMIT - len(own), LIMIT // 2), turn)
+    # node by node, from the next one on, so that the nodes do not all ask the same service or the same node at once
+    return [*share(own, LIMIT, turn), *sorted(shared, key=lambda probe: (probe.address < here.address, probe.address))]
 
 
 def _pings(cluster: ProbedCluster, here: ProbedNode, sources: Mapping[str, tuple[Source, Task]], turn: int) -> list[PingProbe]:

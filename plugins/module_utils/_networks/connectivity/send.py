@@ -39,12 +39,16 @@ from .model import ENCRYPTION, INGRESS, NODES, PING, ROUTING_MESH, ProbedCluster
 from .plan import DnsProbe, EncryptionCheck, PingProbe, PortProbe, Probe, ProbePlan, Source, VipProbe, mesh_address, plan_probes
 from .read_capture import Capture, decrypts_before_captures
 from .send_attempts import send_attempts
-from .send_loop import RequestLoop
+from .send_loop import CONCURRENT, RequestLoop
 from .send_probes import DnsRun, KernelState, PingRun, PortRun, ProbeRun, Timeouts, VipRun
 
 PAUSE_SECONDS = 1.0
 # For packets that arrive after the last request has ended, such as the acknowledgement of a closed connection.
 LAST_PACKETS_SECONDS = 0.2
+SWARM_CONNECTIONS = 3 * CONCURRENT
+"""How many connections to tasks all nodes have at once. They test at the same time, and a task drops what exceeds its backlog."""
+MIN_CONNECTIONS = 12
+"""With fewer for a node, the timeouts of 200 dead ports would exceed the default deadline."""
 
 
 class ProbeRunner:
@@ -150,21 +154,50 @@ class ProbeRunner:
         is_first = True
         while pending:
             runs = [(probe, self._start(probe)) for probe in pending if self._has_namespace(probe)]
-            loop.run([request for _probe, run in runs for request in run.requests], self._until)
-            kernel = KernelState(self._backends(), self._vteps)
-            for probe, run in runs:
-                self._results[probe] = run.result(kernel)
-                if isinstance(run, PingRun):
-                    target = (run.probe.network, run.probe.address)
-                    self._answered[target] = self._answered.get(target, 0) + run.answered
+            began = self._clock()
+            was_crowded = self._send(loop, runs)
+            self._judge(runs)
             pending = [probe for probe, _run in runs if not self._results[probe].ok]
             # on an overloaded node, the first round can take all the time for retries
             until = self._until if is_first and self._retries else min(self._retry_until, self._until)
             if not pending or self._clock() + PAUSE_SECONDS >= until:
                 return
+            loop.listen(self._seconds_for_others(began) if is_first and was_crowded else PAUSE_SECONDS)
             is_first = False
-            loop.listen(PAUSE_SECONDS)
             self._read_vteps()
+
+    def _send(self, loop: RequestLoop, runs: Sequence[tuple[Probe, ProbeRun]]) -> bool:
+        """Send one round. Returns whether it has more connections to tasks than this node may have at once."""
+        limit = max(MIN_CONNECTIONS, SWARM_CONNECTIONS // (len(self._plan.other_nodes) + 1))
+        to_ports = [request for probe, run in runs if isinstance(probe, PortProbe) and probe.open for request in run.requests]
+        to_vips = [request for probe, run in runs if isinstance(probe, VipProbe) for request in run.requests]
+        requests = [request for _probe, run in runs for request in run.requests]
+        if limit >= min(CONCURRENT, len(to_ports) + len(to_vips)):
+            loop.run(requests, self._until)
+            return False
+        to_tasks = {*to_ports, *to_vips}
+        loop.run([request for request in requests if request not in to_tasks], self._until)
+        # the VIPs come last, since IPVS soon forgets the backend of a closed connection
+        loop.run([*to_ports, *to_vips], self._until, limit)
+        return True
+
+    def _judge(self, runs: Sequence[tuple[Probe, ProbeRun]]) -> None:
+        is_late = self._clock() >= self._until
+        kernel = KernelState(self._backends(), self._vteps)
+        for probe, run in runs:
+            result = run.result(kernel)
+            # the deadline says less than the failure of an earlier round
+            if result.ok or not is_late or probe not in self._results:
+                self._results[probe] = result
+            if isinstance(run, PingRun):
+                target = (run.probe.network, run.probe.address)
+                self._answered[target] = self._answered.get(target, 0) + run.answered
+
+    def _seconds_for_others(self, began: float) -> float:
+        """Return the pause in which nodes that began later end their first round. It leaves the time for another one."""
+        now = self._clock()
+        took = now - began
+        return max(PAUSE_SECONDS, min(took, self._until - now - took))
 
     def _has_namespace(self, probe: Probe) -> bool:
         return isinstance(probe, PortProbe) or probe.source in self._namespaces

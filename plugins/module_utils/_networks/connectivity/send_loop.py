@@ -74,8 +74,8 @@ class RequestLoop:
         for listening in listener.sockets():
             self._selector.register(listening, selectors.EVENT_READ)
 
-    def run(self, requests: Iterable[Exchange], until: float) -> None:
-        """Run all requests, at most `concurrent` at a time. Ends those that are not done at the deadline `until`."""
+    def run(self, requests: Iterable[Exchange], until: float, at_once: int | None = None) -> None:
+        """Run all requests, at most `at_once` or `concurrent` at a time. Ends those that are not done at the deadline `until`."""
         waiting: deque[Exchange] = deque(requests)
         running: list[Exchange] = []
         while waiting or running:
@@ -83,7 +83,7 @@ class RequestLoop:
             if now >= until:
                 self._end_all([*running, *waiting])
                 return
-            while waiting and len(running) < self._concurrent:
+            while waiting and len(running) < (at_once or self._concurrent):
                 running.append(waiting.popleft())
                 self._call(running[-1], lambda request: request.start(self._clock()))
             # a request can end at once, for example without a route: then start the next one without a wait

@@ -7,7 +7,7 @@ import socket
 import threading
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.kernel.ipvs import parse_connections
@@ -167,3 +167,10 @@ def test_ipvs_connection_table() -> None:
         "TCP fd970000000000000000000000000001 D2AE fd97:2 1F90 fd97:3 1F90 TIME_WAIT 119",
     ]
     assert parse_connections(lines) == {("10.20.2.12", 53916): "10.20.2.5", ("10.20.2.12", 53934): "10.20.2.4"}
+
+
+def test_a_run_has_its_own_limit_of_open_sockets(namespace: Namespace) -> None:
+    with server("never accepts") as port, closing(RequestLoop(Listener())) as loop:
+        connections = [TcpConnection(namespace, "127.0.0.1", port, 60, answer_seconds=60) for _each in range(5)]
+        loop.run(connections, time.monotonic() + 0.5, at_once=2)
+    assert [connection.socket is not None for connection in connections] == [True, True, False, False, False]
