@@ -50,4 +50,4 @@ def test_a_virtual_ip_in_another_subnet_than_the_load_balancer(cluster, ansible,
     dead = "silent" in "".join(cluster.everywhere(ask).values())
     print("the virtual IP is", "dead" if dead else "alive")
     assert bool(ansible.playbook("verify.yml").returncode) == dead
-    assert ansible.playbook("doctor.yml").shows("dnsrr") == dead
+    assert ansible.playbook("doctor.yml").shows("F147 swarm: network limit") == dead
