@@ -15,6 +15,7 @@ action_groups:
     - _maintenance_host
     - _maintenance_swarm
     - _node_addresses
+    - _phases
     - _rebalance
     - _status
     - _traffic

@@ -10,7 +10,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.tasks import Decision
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_VIEW
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import LIVE_MANAGER_VIEW
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.live_manager_role.tasks import compare_for_role, compare_reports
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import in_site_of_user, readable, warn_once
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS
@@ -21,7 +21,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.own_play imp
     inventory_warnings,
 )
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate import read_gate
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_work import WORK_OF_ROLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.site_of_user import site_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, play_problems, refusal
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
@@ -72,14 +71,6 @@ class ActionModule(ActionBase):
         if what is compare_for_role and (problem := read_gate(run).problem):
             return {"problems": [problem]}
         try:
-            result = dict(what(run))
-            return self._with_work(run, result, variables) if what is compare_for_role else result
+            return dict(what(run))
         except SwarmError as error:
             return {"problems": [str(error)]}
-
-    def _with_work(self, run: Run, compared: dict[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
-        """Add which rare work the role has. That depends on the comparison, which Ansible has not registered yet."""
-        find_work = WORK_OF_ROLES.get(run.roles[0]) if run.roles else None
-        if not find_work or compared["problems"]:
-            return compared
-        return {**compared, **find_work(current_run(self, {**variables, LIVE_MANAGER_HOSTS.name: compared}))}

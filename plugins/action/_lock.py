@@ -15,9 +15,11 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_lock import FILE
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.lock_holder import DEPLOYS
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.lock_keeper import MODULE
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import UNLOCK
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import describe_run, forget_locks, keeper_marker
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import send
 
 
 def end_reservation(run_id: str, path: str = FILE) -> str:
@@ -46,14 +48,14 @@ class ActionModule(ActionBase):
         forget_locks(host)
         run = describe_run(variables)
         if "deploy" in run and host == variables.get("live_manager_host"):
-            return self._run_module("meshwork.swarm._deploy", {"unlock": True, "_run": run}, variables)
+            return self._run_module((UNLOCK, {"_run": run}), variables)
         if is_kept:
-            return self._run_module(MODULE, {"step": "release", "_run": run}, variables)
+            return self._run_module(("_lock", {"step": "release", "_run": run}), variables)
         # a module would cost each host ten times as much
         command = end_reservation(DEPLOYS if "deploy" in run else run["id"])
         return not self._low_level_execute_command(command)["rc"]
 
-    def _run_module(self, module: str, options: dict[str, Any], variables: dict[str, Any]) -> bool:
-        result = self._execute_module(module, options, task_vars=variables)
+    def _run_module(self, module: ModuleRun, variables: dict[str, Any]) -> bool:
+        (result,) = send(self, variables, [module])
         self._remove_tmp_path(self._connection._shell.tmpdir)
-        return not result.get("failed")
+        return bool(result.get("unlocked", not result.get("failed")))

@@ -88,7 +88,7 @@ def outcome_of(last: LastLines, run: Run) -> Outcome:
         run = without_rescued(run)
     gone = [host for host in run.targeted if host not in run.active]
     planned = run.result(SITE_PLAN)["_planned"] if last is site_outcome else ()
-    if run.selection or (last is site_outcome and is_alone(run)):
+    if not run.own.is_whole or (last is site_outcome and is_alone(run)):
         # these runs leave out the hosts that they do not need
         gone = [host for host in gone if host in planned]
     failed = [host for host in gone if host in planned or "membership" in run.info_of(host)]

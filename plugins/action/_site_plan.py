@@ -16,9 +16,9 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys impor
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.limits import blocked_edges
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.masking import masking_warning
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.run import Run
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.batches import with_host_batch
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.combined import APPLIED, INCOMPLETE, NOT_APPLIED, SitePlan, untested
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.host_results import host_results, rescued_before_plan, without_rescued
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import grouped
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.scope import NOTHING, scope_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common import SITE_PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._review import gates as reviews
@@ -30,7 +30,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.exclusive im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.firewall_role.unlisted_nodes import unlisted_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import record_role
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.tasks import LATER
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.shared_run import SHARED, shared_files
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import handles_failure, hosts_in_limit
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.command_plays import runs_alone
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.known_secrets import censored_message
@@ -110,9 +109,7 @@ class ActionModule(ActionBase):
             includes.append(COMPLETED)
         if includes and (path or plan.unplanned):
             includes.append(RECORD)
-        shared = shared_files(run, includes)
-        included = with_host_batch(run, [file for file in includes if file not in shared])
-        files = {"_includes": includes, "_files": included, "_call": call, SHARED: shared}
+        files = {"_includes": includes, "_files": grouped(run, includes), "_call": call}
         kept = {**_kept(run, plan), "_open_ports": [*unlisted.open_ports], "_removals": [*unlisted.removals], "_notes": [*plan.notes]}
         return {"changed": bool(plan.changes) and checking, "roles": plan.roles, "diff": diffs, **files, **kept}
 

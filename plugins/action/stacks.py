@@ -4,7 +4,7 @@
 
 """Deploys the stacks of Compose files.
 
-The files are read on the controller. One run of the module `host_plan` on the manager plans everything. If there is no problem, the modules
+The files are read on the controller. One module run on the manager plans everything. If there is no problem, the modules
 with something to do run in their order.
 """
 
@@ -16,6 +16,7 @@ from ansible.utils.display import Display
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.context import ServicesContext, split
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Plan, Step
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.registries.registry import registry_options
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.model import PLAN
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.options import stack_options
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._compose.read_sources import Template
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._edge.deploys import module_warnings
@@ -26,7 +27,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run i
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.kept_env import LAST_DEPLOY, last_deploy_of
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import COMMON, ModuleRun, apply_stacks, load_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_limits import limit_problems
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.module_runs import ModuleRuns, send
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, with_phase
 
 COLLECTION = "meshwork.swarm."
@@ -68,7 +69,7 @@ class ActionModule(ActionBase):
         planned: dict[str, Any] = {"plans": context.plans}
         if set(planned["plans"]) != {entry["name"] for entry in request.entries}:
             with without_log(self):
-                planned = self._execute_module(f"{COLLECTION}_host_plan", {"plans": [*request.entries]}, task_vars=task_vars)
+                (planned,) = send(self, task_vars or {}, [(PLAN, {"plans": [*request.entries]})])
         if planned.get("failed"):
             return {"failed": True, "msg": planned.get("msg", "")}
         plans = planned["plans"]

@@ -23,7 +23,7 @@ class CheckTasks:
             monkeypatch.setattr(module, "warn_once", self.warnings.extend)
         monkeypatch.setattr(steps, "begin_operation", lambda _action, _variables: None)
         monkeypatch.setattr(judging, "refusal", lambda _action, problems: {"failed": True, "msg": problems[0]})
-        monkeypatch.setattr(sending, "execute_module", lambda _action, _name, options, _variables: run_module("_answers", options))
+        monkeypatch.setattr(sending, "send", lambda _action, _variables, runs: [run_module(*runs[0])])
         monkeypatch.setattr(sending.Requests, "run_services", lambda _requests, options: run_module("services", options))
 
     def step(self, run, name, mode=Mode.SITE_RELEASE, **options):

@@ -119,3 +119,9 @@ def _end(failed: bool) -> Any:
         raise Ended({"failed": failed, **result})
 
     return end
+
+
+def run_in_phases(run_module, engine, name, options, **of_outer):
+    """Return the result of one entry in the list of the module `_phases`."""
+    (outcome,) = run_module("_phases", engine, {"modules": [{"name": name, "options": options}], **of_outer})["outcomes"]
+    return {"failed": False, **outcome}

@@ -163,9 +163,9 @@ class CheckedStack:
         return {"failed": False, **result}
 
     def _run_all(self, runs: list[tuple[str, Json]]) -> list[Json]:
-        """Run the modules inside of `_deploy`, as a playbook does."""
+        """Run the modules inside of `_phases`, as a playbook does."""
         modules = [{"name": name, "options": options} for name, options in runs]
-        return self.run_module("_deploy", self.engine, {"modules": modules})["outcomes"] if modules else []
+        return self.run_module("_phases", self.engine, {"modules": modules})["outcomes"] if modules else []
 
     def cancel(self, tag: str) -> None:
         """Kill a deploy at its first write after the update of web."""

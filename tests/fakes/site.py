@@ -5,6 +5,7 @@
 
 import os
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 import yaml
@@ -50,6 +51,21 @@ def run_of(hosts: Mapping[str, Mapping[str, Any]], host: str = "", common: Mappi
     """The run of a task on `host`, after the hosts were compared. The n-th host has the address 10.0.0.n, and all have `common`."""
     variables = {name: {"ansible_host": f"10.0.0.{n}", **(common or {}), **own} for n, (name, own) in enumerate(hosts.items(), 1)}
     given = {"host": host or next(iter(hosts)), "targeted": list(hosts), "active": list(hosts), **options}
-    found = compare_reports(Run(site(variables), **given))
+    found = compare_reports(narrowed(Run(site(variables), **given)))
     facts = {"__live_manager_hosts": found, "live_manager_host": found["live_manager"], "live_manager_view": found["view"]}
-    return Run(site({name: {**facts, **own} for name, own in variables.items()}, strict=options.get("planning", False)), **given)
+    compared = site({name: {**facts, **own} for name, own in variables.items()}, strict=options.get("planning", False))
+    return narrowed(Run(compared, **given))
+
+
+def narrowed(run: Run, selection: Mapping[str, Any] | None = None) -> Run:
+    """With a selection, a deploy whose variables have only the selected entries already."""
+    selection = selection or run.selection
+    if not selection:
+        return run
+
+    class OfDeploy(Variables):
+        is_whole = False
+        from_swarm = "action" in selection
+
+    of_deploy = run.site.changed(lambda whole: OfDeploy(whole.raw, whole.template, whole._strict))
+    return replace(run, selection=selection, site=of_deploy, tags=("networks", "services", "stacks"))

@@ -66,7 +66,7 @@ def test_check_mode_needs_no_running_engine(machines: Machines, ansible: Ansible
     machines.everywhere("systemctl stop docker.socket docker")
     try:
         done = ansible.playbook(own, "--check", *variables(machines), timeout=900).succeeded()
-        assert any("create service api" in text for result in done.of("services") for text in result.description)
+        assert any("create service api" in text for result in done.of("_phases") for text in result.description)
         assert set(machines.everywhere_stripped("systemctl is-active docker || true").values()) == {"inactive"}
     finally:
         machines.everywhere("systemctl start docker")

@@ -11,12 +11,16 @@ from stories.machines import Machines
 from stories.playing import Ansible, Run
 
 
+def created_services(run: Run) -> bool:
+    return any(text.startswith("create service") for result in run.results for text in result.description)
+
+
 def test_an_interrupted_run_is_completed_by_the_next_one(building: list[Run], figures: list[str]) -> None:
     interrupted, completing = building
     assert interrupted.returncode != 0
-    assert interrupted.doing("init") and not interrupted.of("services"), "the swarm exists, but no service"
+    assert interrupted.doing("init") and not created_services(interrupted), "the swarm exists, but no service"
     assert not completing.doing("init", "join") and completing.planned("cluster") == []
-    assert completing.of("services")[0].changed
+    assert created_services(completing)
     figures.append(
         f"site.yml for a new cluster with -vvvv, interrupted and completed: {interrupted.seconds:.1f} + {completing.seconds:.1f} s"
     )

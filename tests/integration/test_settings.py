@@ -97,7 +97,7 @@ def test_own_root_ca_is_used_and_an_external_ca_stays(cluster: Machines, ansible
     tasks = cluster.tasks("web")
 
     built = ansible.playbook("site.yml", "-vvvv", "--diff", "-e", f"@{written}").succeeded()
-    (changed,) = [result for result in built.of("_batch") if result.changed]
+    (changed,) = [result for result in built.of("_phases") if result.changed]
     assert changed.host == cluster.manager
     figures.append(f"own root on {len(cluster.nodes)} nodes: {changed.seconds:.1f} s")
 

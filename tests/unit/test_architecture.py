@@ -366,6 +366,12 @@ def test_a_rule_accepts_correct_code(rule: Rule, source: str) -> None:
     assert list(rule(source)) == []
 
 
+def test_few_files_ask_who_has_started_the_run() -> None:
+    asks = re.compile(r"run\.(in_site|own_play|planning|selection|with_plan)\b")
+    asking = [path.name for path in ALL_PLUGINS if asks.search(path.read_text())]
+    assert len(asking) <= 25, f"Ask what the run has, as docs/contributing/architecture.md says under 'How a phase runs': {asking}"
+
+
 def test_the_checked_files_are_found() -> None:
     assert "_networks.definitions.plan" in MODULES
     assert MODULE_UTILS / "_base/core/reconcile.py" in ALL_PLUGINS

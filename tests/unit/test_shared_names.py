@@ -12,7 +12,7 @@ import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.variables import VARIABLES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._model.variables import OF_INVENTORY, Variables, role_variables
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan import batches
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME, INNER_PHASES
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.result import Result
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.by_name import DECISIONS, LAST_LINES, MODULE_TASKS, declared_tasks
 from variable_tables import playbooks_variables
@@ -63,8 +63,9 @@ def results():
 def test_each_result_is_declared_once_and_a_task_registers_it():
     names = [result.name for result in results()]
     assert len(names) == len(set(names))
+    of_phases = {phase.result.name for phase in BY_NAME.values() if phase.result}
     # an action plugin runs the module of this one
-    assert set(names) - set_by_yaml() == {"site_drains"}
+    assert set(names) - set_by_yaml() - of_phases == {"site_drains"}
 
 
 def test_yaml_reads_only_the_declared_fields_of_a_result():
@@ -89,8 +90,10 @@ def test_each_variable_that_python_names_has_a_spec_or_a_role_sets_it():
     assert others and others - {*public, *set_by_yaml(), *playbooks_variables()} == set()
 
 
-def test_yaml_asks_for_exactly_the_declared_batches():
-    assert {options["what"] for options in values_of("meshwork.swarm._batch")} == batches.BATCHES.keys()
+def test_yaml_lists_each_inner_phase_and_only_declared_phases():
+    lists = [options["phases"] for options in values_of("meshwork.swarm._phases")]
+    listed = {name for names in lists if isinstance(names, list) for name in names}
+    assert {phase.name for phase in INNER_PHASES} <= listed <= BY_NAME.keys()
 
 
 def test_no_two_tasks_have_the_same_name():
@@ -106,7 +109,5 @@ def test_yaml_asks_for_exactly_the_declared_tasks(key, table):
     # a task can take the name from a variable, and the plan calls its phases itself
     patterns = [re.sub(r"\{\{.*?\}\}", lambda _found: ANY, name) for name in asked]
     tables = [*values_of("vars"), *map(load, CHECKOUT.glob("roles/*/vars/*.yml"))]
-    words = set(re.findall(ANY, str([*asked, *tables]))) | {
-        part.task.function.__name__ for part in (*batches.SWARM, *batches.JOIN, batches.NODES)
-    }
+    words = set(re.findall(ANY, str([*asked, *tables]))) | {phase.options.function.__name__ for phase in BY_NAME.values()}
     assert [name for name in table if name not in words and not any(re.fullmatch(each, name) for each in patterns if each != ANY)] == []

@@ -2,78 +2,122 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_deploy`. Each of its jobs imports only its own code."""
+"""The module `_phases`: runs the modules of a list of phases in one process. Each reads and plans for itself, as in a task of its own.
+
+Python compiles all that a module imports, so each function imports the code that only it needs.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import asdict
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-
-from .._base.core.context import Context, split
+from .._base.core.commands import Command
+from .._base.core.context import ClusterContext, ServicesContext
+from .._base.core.errors import CommandFailed, SwarmError
+from .._base.core.progress import Watch
 from .._base.core.table import Document, Json
+from .._base.core.waiting import despite_elections, look_until
 from .._base.engine.plain import reading_engine
-from .apply_modules import ask_early, run_modules
-from .apply_plans import LOCAL_ENGINE, plan_options, serve_plans
-from .model import Baseline, DeployReport, DeployRequest
+from .apply_inner import read_inner, run_inner
+from .apply_plans import LOCAL_ENGINE, PLAN_OPTIONS, ask_early, plan_with_baseline, run_checks
+from .model import CHECKS, FIRST_ANSWERS, PLAN, REPORT, UNLOCK, ModuleCall
+from .read import site_module
+
+MESH_SECONDS = 10
+"""A node sets up the routing mesh a moment after its join. A report without it would start a repair."""
 
 
-def deploy_options() -> Json:
-    """Return the argument spec."""
-    return {
-        "read": {"type": "dict"},
-        "baseline": {"type": "dict"},
-        "modules": {"type": "list", "elements": "dict", "default": []},
-        "unlock": {"type": "bool"},
-        **plan_options(),
-    }
+def run_modules(calls: Sequence[ModuleCall], outer: Any) -> Json:
+    """Run the modules in their order, and return their `outcomes`. Ends early after a failure, or if the controller has to continue.
+
+    Raises no SwarmError, after which the caller would apply all steps again.
+    """
+    began = time.monotonic()
+    outcomes: list[Json] = []
+    for call in calls:
+        outcome = _run(call["name"], call["options"], outcomes, time.monotonic() - began, outer)
+        outcomes.append(outcome)
+        has_progress = "until" in outcome.get("progress", {})
+        is_unverified = call["name"] == CHECKS and not outcome.get("check_results", {}).get("verified")
+        if outcome.get("failed") or has_progress or is_unverified:
+            break
+    if any(call["name"] == "host" for call in calls):
+        _reload_units()
+    return {"outcomes": outcomes}
 
 
-def serve_deploy(params: DeployRequest, module: Any) -> Mapping[str, Any]:
-    """Read this host, plan, run other modules, or release the locks. Returns the values of the module."""
-    if params["read"]:
-        return _read(params["read"])
-    if params["modules"]:
-        return run_modules(params["modules"], Context.of(params).run, bool(params["unlock"]), module)
-    if params["unlock"]:
-        from .apply_queue import unlock
-
-        unlock(reading_engine(LOCAL_ENGINE), Context.of(params).run)
-        return {}
-    return _plan(params)
-
-
-def _read(options: Document) -> Json:
-    """Return the report of this host, as the module `cluster_info` does."""
-    from .._operations.swarm.read_info import info_options, read_info
-
-    public, context = split(options)
-    with_defaults = ArgumentSpecValidator(info_options()).validate(public)
-    return dict(read_info({**with_defaults.validated_parameters, **context}))
+def _run(name: str, options: Json, earlier: Sequence[Json], elapsed: float, outer: Any) -> Json:
+    if name == REPORT:
+        return _report(options, elapsed)
+    if name == PLAN:
+        return read_inner(PLAN, PLAN_OPTIONS, options, plan_with_baseline)
+    if name == CHECKS:
+        return run_checks(options)
+    if name == FIRST_ANSWERS:
+        return _first_answers(options, earlier[-1].get("_release", {}))
+    if name == UNLOCK:
+        return _unlock(options["_run"])
+    if name == "host":
+        # a reload of systemd takes long, and a later module can reload it anyway
+        options = {**options, "_reloads_later": True}
+    return run_inner(name, site_module(name), _with_shorter_pause(options, elapsed), outer)
 
 
-def _plan(params: DeployRequest) -> DeployReport:
-    """Return the plans, and the baseline if the run will compare with one."""
-    from .read_plans import deploy_module, plan_entries
+def _report(options: Json, elapsed: float) -> Json:
+    """Return the result of the module `cluster_info`."""
+    from .._base.engine.balancers import has_ingress_sandbox
+    from .._operations.swarm.read_for_task import read_for_task
+    from .._operations.swarm.read_info import info_options
 
-    result = serve_plans(params, partial(plan_entries, module_of=deploy_module))
-    baseline = params["baseline"]
-    if not baseline or "plans" not in result or any(plan["problems"] for plan in result["plans"].values()):
-        return result
-    has_steps = any(plan["steps"] for plan in result["plans"].values())
-    if has_steps or baseline["without_steps"]:
-        result["baseline"] = _take_baseline(baseline["request"], has_steps)
-    return result
+    began = time.monotonic() - elapsed
+
+    def read(module: Any) -> Mapping[str, Any]:
+        if ClusterContext.of(options).awaits_mesh:
+            look_until(partial(has_ingress_sandbox, reading_engine(module.params)), bool, MESH_SECONDS, pause=0.2)
+        # the time in this process is no difference between the clocks
+        if "reference_clock" in options:
+            module.params["reference_clock"] = options["reference_clock"] + time.monotonic() - began
+        return read_for_task(module)
+
+    return read_inner(REPORT, info_options(), options, read)
 
 
-def _take_baseline(given: Document, has_steps: bool) -> Baseline | None:
-    """Return the `check_results` with their `request`; None after an error."""
-    from .._services.http_checks.check_results import CheckRequest
+def _first_answers(options: Json, release: Document) -> Json:
+    """Ask the services that the module before has created, and return the `baseline`."""
+    of_release = {"only_services": release.get("created", []), "verifies": release.get("unverified", [])}
+    return {"baseline": ask_early({**options["request"], **of_release})}
 
-    request = CheckRequest.read(given)
-    if not has_steps:
-        request = request.without_changes()
-    return ask_early(asdict(request))
+
+def _unlock(run: Document) -> Json:
+    """Release the locks of a deploy. After an error, the last task of the playbook tries again, or they expire."""
+    from .apply_queue import unlock
+
+    with suppress(SwarmError):
+        despite_elections(lambda: unlock(reading_engine(LOCAL_ENGINE), run))
+        return {"unlocked": True}
+    return {"unlocked": False}
+
+
+def _with_shorter_pause(options: Json, elapsed: float) -> Json:
+    """Count the time of the earlier modules toward the pause before the next progress."""
+    progress = ServicesContext.of(options).progress
+    if not progress:
+        return options
+    pause = max(Watch.pause, progress["pause"] - elapsed)
+    return {**options, "_progress": {**progress, "pause": pause}}
+
+
+def _reload_units() -> None:
+    """Reload systemd, unless a module has done so since the last change of Docker's unit."""
+    from .._base.system.host import Host
+
+    host = Host()
+    needs_reload = Command(("systemctl", "show", "--property=NeedDaemonReload", "--value", "docker.service"))
+    # an error must not prevent the confirmation of the firewall
+    with suppress(CommandFailed):
+        if host.output(needs_reload).strip() == "yes":
+            host.output(Command(("systemctl", "daemon-reload")))

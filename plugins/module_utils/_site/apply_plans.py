@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The options and the result that the modules `host_plan` and `_deploy` share."""
+"""The plan of a host as the module `_phases` returns it. That of a deploy also takes the locks, and records the baseline."""
 
 from __future__ import annotations
 
@@ -14,23 +14,50 @@ from typing import Any
 from .._base.core.context import Context
 from .._base.core.errors import EngineUnreachable, MissingLibrary, place_of
 from .._base.core.item import owned
-from .._base.core.table import Json
+from .._base.core.table import Document, Json
 from .._base.engine import client
 from .._base.engine.client import SOCKET
 from .._base.engine.plain import reading_engine
-from .model import DeployReport, DeployRequest
+from .apply_inner import read_inner
+from .model import CHECKS, Baseline
+from .read import plan_modules
 
 LOCAL_ENGINE = {"docker_host": SOCKET, "timeout": 60}
+PLAN_OPTIONS = {"plans": {"type": "list", "elements": "dict", "default": []}, "baseline": {"type": "dict"}}
 
 
-def plan_options() -> Json:
-    """Return the argument spec for the plans."""
-    return {
-        "plans": {"type": "list", "elements": "dict", "default": []},
-    }
+def plan_with_baseline(module: Any) -> Json:
+    """Return the `plans`, and the `baseline` if the run will compare with one. Raises SwarmError."""
+    result = serve_plans(module.params, plan_modules)
+    baseline = module.params["baseline"]
+    # the module would search all of them for secrets once more
+    module.params = {}
+    if not baseline or "plans" not in result or any(plan["problems"] for plan in result["plans"].values()):
+        return result
+    has_steps = any(plan["steps"] for plan in result["plans"].values())
+    if has_steps or baseline["without_steps"]:
+        from .._services.http_checks.check_results import CheckRequest
+
+        request = CheckRequest.read(baseline["request"])
+        result["baseline"] = ask_early(asdict(request if has_steps else request.without_changes()))
+    return result
 
 
-def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> DeployReport:
+def run_checks(options: Document) -> Json:
+    """Return the result of the module `_answers`."""
+    from .._services.waiting import send_checks
+
+    return read_inner(CHECKS, send_checks.options(), options, send_checks.run_checks)
+
+
+def ask_early(request: Json) -> Baseline | None:
+    """Return the `check_results` for a later task, with their `request`; None after an error."""
+    outcome = run_checks({"request": request})
+    # the checks have headers
+    return None if outcome.get("failed") else {"request": {**request, "checks": []}, "check_results": outcome["check_results"]}
+
+
+def serve_plans(params: Document, plan: Callable[[Sequence[Json]], Mapping[str, Json]]) -> Json:
     """Return the plans of this host. With the option `_run`, a deploy takes its locks for them."""
     context = Context.of(params)
     entries = params["plans"]
@@ -44,8 +71,8 @@ def serve_plans(params: DeployRequest, plan: Callable[[Sequence[Json]], Mapping[
     return result
 
 
-def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> DeployReport:
-    """Return the return values of the module `host_plan`."""
+def with_unlisted(plans: Mapping[str, Json], entries: Sequence[Json], kinds: Sequence[str]) -> Json:
+    """Return the `plans`, and the objects of these kinds that are `_unlisted`."""
     plans = {name: _with_places(plan) for name, plan in plans.items()}
     if not kinds:
         return {"plans": plans}

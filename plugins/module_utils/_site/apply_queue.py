@@ -23,12 +23,11 @@ from .._base.core.table import Json
 from .._base.core.waiting import look_until
 from .._base.engine.client import Engine
 from .._base.engine.lock import SwarmLock
-from .model import DeployReport
 
 Plans = Mapping[str, Json]
 
 
-def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plans]) -> DeployReport:
+def plan_in_turn(engine: Engine, run: Mapping[str, Any], plan: Callable[[], Plans]) -> Json:
     """Return the `plans` of a deploy. If they have steps, the deploy has its locks. Raises SwarmError.
 
     A module cannot print. So unless the run has a `queue_timeout`, it only takes its place in the

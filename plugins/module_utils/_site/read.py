@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The modules that `host_plan` can plan. Ansible sends the source of all of them with it."""
+"""The modules that the module `_phases` can plan and run. Ansible sends the source of all of them with it."""
 
 from __future__ import annotations
 
@@ -11,8 +11,7 @@ from typing import Any
 
 from .._base.core.context import Context
 from .._base.core.work import Module
-from .read_host_modules import host_module
-from .read_plans import deploy_module, engine_of, plan_entries
+from .read_plans import engine_of, plan_entries
 
 
 def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
@@ -30,13 +29,45 @@ def plan_modules(entries: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, An
 
 def site_module(name: str) -> Module:
     """Return the module with this name. Imports no others, since Python compiles everything that a module imports, on each run."""
-    if name in ("daemon_config", "host", "gwbridge", "firewall", "cluster", "ingress_network"):
-        return host_module(name)
+    if name in ("daemon_config", "host", "gwbridge", "firewall", "cluster", "ingress_network", "membership"):
+        return _node_module(name)
     if name == "_floating":
         from .._hosts.floating_addresses import apply as floating
 
         return floating.options(), floating.FloatingWork
     return _workload_module(name)
+
+
+def _node_module(name: str) -> Module:
+    """Return a module that makes a host a node."""
+    if name == "daemon_config":
+        from .._firewall.apply_daemon import DaemonAndRules
+        from .._hosts.daemon import apply as daemon
+
+        return daemon.options(), DaemonAndRules
+    if name == "host":
+        from .._hosts.settings import apply as host
+
+        return host.options(), host.build
+    if name == "gwbridge":
+        from .._networks.gwbridge import apply as gwbridge
+
+        return gwbridge.options(), gwbridge.GwbridgeWork
+    if name == "firewall":
+        from .._firewall import apply as firewall
+
+        return firewall.options(), firewall.build
+    if name == "cluster":
+        from .._operations.swarm import apply as swarm
+
+        return swarm.options(), swarm.ClusterWork
+    if name == "ingress_network":
+        from .._operations.ingress import apply as ingress
+
+        return ingress.options(), ingress.IngressWork
+    from .._cluster.membership import apply as membership
+
+    return membership.options(), membership.MembershipWork
 
 
 def _workload_module(name: str) -> Module:
@@ -72,4 +103,34 @@ def _swarm_module(name: str) -> Module:
         from .._operations.network_replacement import apply_config_users as users
 
         return users.options(), users.ConfigUsersWork
-    return deploy_module(name)
+    return _object_module(name)
+
+
+def _object_module(name: str) -> Module:
+    """Return a module for services, or for what they use."""
+    if name == "_images":
+        from .._services.images import apply as images
+
+        return images.options(), images.ImagesWork
+    if name == "volumes":
+        from .._services.volumes import apply as volumes
+
+        return volumes.options(), volumes.VolumesWork
+    if name == "networks":
+        from .._operations.network_replacement import apply as networks
+        from .._operations.network_replacement.read_options import options
+
+        return options(), networks.NetworksWork
+    if name == "services":
+        from .._services.rollout import apply as services
+
+        return services.options(), services.ServicesWork
+    if name == "_job_timers":
+        from .._operations.job_timers import apply as jobs
+
+        return jobs.options(), jobs.TimersWork
+    from .._services.secret_rotation import apply as secrets
+    from .._services.secrets.model import CONFIG, SECRET
+
+    family = SECRET if name == "secrets" else CONFIG
+    return secrets.contents_options(family), lambda module: secrets.ContentsWork(module, family)

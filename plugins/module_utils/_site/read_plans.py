@@ -287,33 +287,3 @@ def _plan_unknown_containers(attachments: Sequence[Mapping[str, Any]]) -> dict[s
     """Return the plan for containers of a stopped Engine, which it does not list. The role attachments checks them after the start."""
     requested = [entry for entry in attachments if entry.get("state") != "absent"]
     return planned([("connect", f"connect container {entry.get('container')} to network {entry.get('network')}") for entry in requested])
-
-
-def deploy_module(name: str) -> Module:
-    """Return one of the modules that a deploy uses, and import no other."""
-    if name == "_images":
-        from .._services.images import apply as images
-
-        return images.options(), images.ImagesWork
-    if name == "volumes":
-        from .._services.volumes import apply as volumes
-
-        return volumes.options(), volumes.VolumesWork
-    if name == "networks":
-        from .._operations.network_replacement import apply as networks
-        from .._operations.network_replacement.read_options import options
-
-        return options(), networks.NetworksWork
-    if name == "services":
-        from .._services.rollout import apply as services
-
-        return services.options(), services.ServicesWork
-    if name == "_job_timers":
-        from .._operations.job_timers import apply as jobs
-
-        return jobs.options(), jobs.TimersWork
-    from .._services.secret_rotation import apply as secrets
-    from .._services.secrets.model import CONFIG, SECRET
-
-    family = SECRET if name == "secrets" else CONFIG
-    return secrets.contents_options(family), lambda module: secrets.ContentsWork(module, family)

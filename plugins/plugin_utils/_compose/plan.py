@@ -25,7 +25,7 @@ def plan_entries(
     planned: Mapping[str, Any] | None = None,
     held: Sequence[str] = (),
 ) -> list[Json]:
-    """Return the option `plans` of the module `host_plan` for these stacks. `planned` has the names of objects that earlier plans create.
+    """Return the modules to plan for these stacks. `planned` has the names of objects that earlier plans create.
 
     Objects of the stacks in `pruned` that are no longer in their files are removed: services first, then what they have used.
     The stacks in `held` have `prune` in a run that may not remove.
@@ -73,7 +73,7 @@ def _entry(module: str, options: Json, name: str = "") -> Json:
 
 
 def module_runs(stacks: Sequence[Stack], entries: Sequence[Json], plans: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, Json]]:
-    """Yield the modules to run with their options, in their order. `plans` has the result of `host_plan` for the `entries`.
+    """Yield the modules to run with their options, in their order. `plans` has the plan of each of the `entries`.
 
     The services start in waves, and each run of the module `services` waits for one wave of all stacks.
     """

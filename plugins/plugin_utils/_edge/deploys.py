@@ -130,12 +130,11 @@ def route_problems(run: Run) -> list[str]:
 
 def planned_entries(run: Run) -> Sequence[Document]:
     """Return the services that the run is about to deploy."""
-    if run.in_site:
+    if run.plan:
         return Changes.of_plan(run).entries
-    role = run.own_play.role if run.own_play else ""
-    if role == "stacks":
+    if run.applies("stacks"):
         return run.site[run.live_manager].stack_services
-    return run.site[run.live_manager].services_list if role == "services" else ()
+    return run.site[run.live_manager].services_list if run.applies("services") else ()
 
 
 def announce(run: Run, plan: SitePlan, allowed: Collection[str]) -> tuple[list[str], list[str]]:

@@ -14,7 +14,7 @@ from .._inventory.owner_names import owner_of_file
 from .._inventory.reader import Written
 from .._inventory.template_names import referenced_names
 from .._runtime.ansible_internals import origin
-from .run import SWARM_ROLES, Run
+from .run import Run
 from .variables import Variables
 
 OF_HOST = ("ansible_", "hostvars")
@@ -80,7 +80,7 @@ def _is_of_inventory(run: Run, host: str, name: str) -> bool:
     if not run.inventory:
         return True
     inventory = run.inventory(host)
-    if name not in inventory and run.own_play and run.own_play.role in SWARM_ROLES:
+    if name not in inventory:
         # a manager also deploys for the hosts of a play
         inventory = run.inventory(run.caller or host)
     value = run.site[host].raw[name]

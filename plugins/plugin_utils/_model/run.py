@@ -13,7 +13,17 @@ from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
 from .._inventory.gaps import Gap
 from .._members.addresses import choose_addresses, only_for_ssh
-from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_INFO, LIVE_MANAGER_VIEW, SITE_PHASE, Report, View
+from .._results.common import (
+    LIVE_MANAGER_HOSTS,
+    LIVE_MANAGER_INFO,
+    LIVE_MANAGER_VIEW,
+    SITE_PHASE,
+    SITE_PLAN,
+    STACKS_PLAN,
+    Report,
+    ShownPlan,
+    View,
+)
 from .._results.result import Result
 from .removals import removal_obstacle
 from .site import Site
@@ -100,10 +110,13 @@ class Run:
     """One task on one host. `host` is the one on which its module runs.
 
     `targeted` are the hosts for which the play was started, `active` those that have not failed. The tags are those of the command line.
-    A task is `planning`, or `in_site` as a phase of a plan, or neither. It belongs to one of three kinds of run:
-    - A deploy, such as the playbook `stack` or `service`, has the `selection` of its objects. See selection.py.
-    - A single role in a user's play has `own_play`, and no plan. Only a copy of one of our playbooks has `own_play` with the other fields.
-    - `site`, also as a role, our other playbooks and a module in a task of the user have neither `selection` nor `own_play`.
+    A phase asks what its run has, and not who has started the run:
+    - which phases: `applies`, `pending`, and the `plan` that was shown
+    - which objects: the variables in `site`, which a deploy narrows (`is_whole`, `from_swarm`)
+    - which hosts: `targeted`, `active`, `may_change` and `lost_hosts`
+
+    The callers fill these from the fields below. A task is `planning`, or `in_site` as a phase of a plan, or neither.
+    A deploy has the `selection` of its objects, and a single role in a user's play has `own_play`.
     """
 
     site: Site
@@ -159,6 +172,40 @@ class Run:
     def with_plan(self) -> bool:
         """Return whether the task makes a plan or is one of its phases, so that all selected roles run in their order."""
         return self.planning or self.in_site
+
+    @property
+    def plan(self) -> ShownPlan:
+        """Return the plan that the task applies, {} if there is none. That of an earlier play does not count."""
+        return self.result(SITE_PLAN) if self.in_site and not self.planning else {}
+
+    @property
+    def locked_plans(self) -> Mapping[str, Json]:
+        """Return the plans of the manager that are still true, since the run has had the lock when it made them."""
+        return self.result(STACKS_PLAN).get("plans", {}) if self.selection and not self.planning else {}
+
+    def applies(self, *roles: str) -> bool:
+        """Return whether the list of phases that the task belongs to has one of these roles."""
+        if self.with_plan:
+            return any(map(self.selects, roles))
+        return self.own_play is not None and self.own_play.role in roles
+
+    def pending(self, *roles: str) -> bool:
+        """Return whether the run will apply one of these roles, and has changed nothing yet. So the reports lack its changes."""
+        return self.planning and self.applies(*roles)
+
+    def may_change(self, host: str) -> bool:
+        """Return false if `--limit` excludes a host. A role can also change hosts outside of its play."""
+        return self.own_play.allows(host) if self.own_play else host in self.targeted
+
+    @property
+    def lost_hosts(self) -> list[str]:
+        """Return the hosts of the play that are unreachable or have failed. A deploy ends those that it does not need."""
+        return [] if self.selection else [name for name in self.targeted if name not in self.active]
+
+    @property
+    def has_other_owners(self) -> bool:
+        """Return whether other tasks of the command line can have entries, too."""
+        return bool(self.own_play) or self.has_own_plays()
 
     @property
     def changes_swarm(self) -> bool:

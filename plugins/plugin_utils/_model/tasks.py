@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How a function becomes a task. YAML names it in `_phase`, in `what` of `_decide`, or in `outcome` of `_show`."""
+"""How a function becomes a task. A row of phases.py names it, or YAML: in `_phase`, `what` of `_decide`, or `outcome` of `_show`."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -21,6 +21,8 @@ class ModuleTask[Options: Json | None]:
     """Returns why the module must not run."""
     after: Callable[[Run, Json], Json] = lambda _run, result: result
     """Adds to the result of the module what the next tasks need."""
+    without_plan: Callable[[Run, Json], Json] = lambda _run, result: result
+    """Adds to the result what a plan would have reported. It runs before `after`, and only if the run has shown none."""
     on_manager: bool = False
     """True if it changes the whole swarm. It runs on one manager then."""
     variables: tuple[str, ...] = ()

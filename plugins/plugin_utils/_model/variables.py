@@ -231,6 +231,16 @@ class Variables:
         parsed = self._parsed.get(self.source(name))
         return parsed.entries if parsed else {}
 
+    @property
+    def is_whole(self) -> bool:
+        """Return false if the lists have only the objects that the command line names, and those that these use."""
+        return True
+
+    @property
+    def from_swarm(self) -> bool:
+        """Return whether the entries describe services that run, in place of those of the inventory."""
+        return False
+
     def only(self, name: str) -> Collection[str] | None:
         """Return the names of the entries of a list that the run is limited to. None for all."""
         return None

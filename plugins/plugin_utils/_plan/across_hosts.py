@@ -33,7 +33,7 @@ from .._roles.host_role.bridges import reported_addresses
 from .._roles.networks_role.parents import judge_parents
 from .._roles.networks_role.tasks import judge_local_networks, uses_local_networks
 from .._roles.nodes_role.tasks import choose_nodes_manager, update_nodes
-from .._roles.preflight_role.tasks import REGISTERED, WITH_PLAN, collect_preflight_messages
+from .._roles.preflight_role.tasks import REGISTERED, collect_preflight_messages
 from .._roles.volumes_role.folders import empty_folders
 from .._roles.volumes_role.tasks import loose_databases
 from .combined import SitePlan, plan_site
@@ -47,7 +47,7 @@ type Plans = dict[str, dict[str, Json]]
 
 
 def whole_plan(run: Run) -> SitePlan:
-    """Return the plan of the site from the results of host_plan."""
+    """Return the plan of the site from the plans of the hosts."""
     results = host_results(run)
     plans: Plans = {name: dict(result["plans"]) for name, result in results.items()}
     manager = run.hosts.manager
@@ -68,7 +68,7 @@ def whole_plan(run: Run) -> SitePlan:
         warnings += [*compared["warnings"], *parent_warnings]
     preflight_problems, preflight_warnings = _preflight(run)
     problems += preflight_problems
-    if not run.selection:
+    if run.own.is_whole:
         restarts = planned_restarts(run)
         problems += restarts["problems"]
         warnings += restarts["warnings"]
@@ -92,7 +92,7 @@ def _inventory_problems(run: Run, results: Mapping[str, Mapping[str, Any]]) -> l
     """Return the problems with the hosts and their variables."""
     problems = list(_failures(run))
     compared = list(run.active)
-    if run.selection:
+    if not run.own.is_whole:
         compared += run.site.groups.managers
     problems += unknown_problems(run)
     for result in results.values():
@@ -114,13 +114,13 @@ def _other_phases(run: Run) -> list[str]:
         "moved_images": images,
         "old_limits": any(old_limits(run, name) for name in run.active),
         "udp_flows": bool(run.hosts.new_udp_ports),
-        "floating_holders": bool(run.hosts.floating) and not run.selection,
-        "compare_local_networks": not run.selection and uses_local_networks(run),
+        "floating_holders": bool(run.hosts.floating),
+        "compare_local_networks": run.own.is_whole and uses_local_networks(run),
         "absent_volumes": any(absent(run.site[name].volumes_list) for name in run.active),
         "old_contents": bool(acting.source("services_secrets") or acting.source("services_configs")),
     }
     return [
-        phase.name for phase in PHASES if not phase.module and not phase.manager and selected(run, phase) and needed.get(phase.name, True)
+        phase.name for phase in PHASES if not phase.has_plan and not phase.manager and selected(run, phase) and needed.get(phase.name, True)
     ]
 
 
@@ -157,7 +157,7 @@ def _unseen(run: Run) -> list[str]:
 
 def _preflight(run: Run) -> tuple[list[str], list[str]]:
     """Return the problems and warnings of the role preflight, if the run has tested new hosts or ESP."""
-    if not any(file["role"] == "preflight" or file == WITH_PLAN for file in run.result(LIVE_MANAGER_HOSTS).get("before_plan", ())):
+    if not any(file["role"] == "preflight" for file in run.result(LIVE_MANAGER_HOSTS).get("before_plan", ())):
         return [], []
     try:
         found = collect_preflight_messages(run)

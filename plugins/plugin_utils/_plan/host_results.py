@@ -12,7 +12,7 @@ from .._results.objects import STACKS_HOSTS
 
 
 def host_results(run: Run) -> dict[str, HostPlan]:
-    """Return the results of host_plan by host."""
+    """Return the plans of each host."""
     found = {name: run.site[name].result(SITE_HOST_PLAN) for name in run.active}
     if not run.selection:
         return found

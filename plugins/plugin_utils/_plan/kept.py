@@ -18,9 +18,10 @@ LABEL, DAEMON_KEY = "label", "daemon.json key"
 
 def left_keys_of_site(run: Run) -> Iterator[tuple[str, str, str]]:
     """Yield the kind, the name and the host of each label and key of daemon.json that stays without a line."""
-    for host in () if run.selection else run.active:
-        engine = run.site[host].result(SITE_HOST_PLAN).get("plans", {}).get("engine", {})
-        yield from ((DAEMON_KEY, key, host) for key in engine.get("results", {}).get("_left_keys", ()))
+    for host in run.active:
+        if run.selects("engine"):
+            engine = run.site[host].result(SITE_HOST_PLAN).get("plans", {}).get("engine", {})
+            yield from ((DAEMON_KEY, key, host) for key in engine.get("results", {}).get("_left_keys", ()))
         if run.selects("nodes"):
             yield from ((LABEL, label, host) for label in left_labels(run, host))
 

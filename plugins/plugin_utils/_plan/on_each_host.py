@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the module host_plan plans on one host: its own phases, and on the manager those of the swarm."""
+"""What one host plans: its own phases, and on the manager those of the swarm."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -58,17 +58,18 @@ def requested_plans(run: Run) -> HostPlans:
     """Return the plans of this host in the order of the phases, with all mistakes in its variables."""
     found, acts = HostPlans(), _plans_swarm(run)
     for phase in PHASES:
-        if phase.module and selected(run, phase) and (acts or not phase.manager):
+        if phase.has_plan and selected(run, phase) and (acts or not phase.manager):
             found.problems += phase.options.problems(run)
             found.problems += exclusive_problems(run, phase.name)
             for entry in _entries(run, phase, found):
                 found.entries.append(entry)
                 found.phases[entry["name"]] = phase.name
     # also those that no phase has used
-    if not run.selection:
+    if run.own.is_whole:
         run.site.parse_all(run.host, is_acting=run.host == run.hosts.manager)
+    elif acts:
+        found.problems += check_problems(run)
     if acts:
-        found.problems += check_problems(run) if run.selection else []
         found.warnings += entry_warnings(run)
     found.problems = [with_variables(problem, run.own.source) for problem in found.problems]
     found.problems += run.site.problems

@@ -24,7 +24,7 @@ NOTHING = "Nothing was compared."
 
 def scope_of(run: Run, plan: SitePlan) -> str:
     """Return a sentence that names what the plan has compared. Empty if it has compared everything."""
-    if run.selection:
+    if not run.own.is_whole:
         return ""
     selected = [area for area in AREAS if run.selects(area)]
     compared = _compared(run)
@@ -44,7 +44,7 @@ def scope_of(run: Run, plan: SitePlan) -> str:
 
 def scope_problems(run: Run) -> list[str]:
     """Return why the command line leaves `site` without the work that the user has asked for."""
-    if run.selection:
+    if not run.own.is_whole:
         return []
     problems = [*_misspelled_tags("--tags", run.tags), *_misspelled_tags("--skip-tags", run.skipped_tags)]
     if problems or _compared(run) or run.selects("preflight"):
@@ -84,7 +84,7 @@ def _misspelled_tags(option: str, tags: Sequence[str]) -> Iterator[str]:
 def kept_peers(run: Run) -> Iterator[str]:
     """Yield a warning if only some firewalls learn a new peer."""
     outside = [name for name in run.site.groups.hosts if name not in run.targeted]
-    if run.selection or not outside:
+    if not outside:
         return
     added: set[str] = set()
     for result in host_results(run).values():

@@ -28,7 +28,7 @@ def resumed_note(run: Run, note: CheckResults) -> CheckResults:
 def _planned_records(run: Run) -> dict[str, Unverified]:
     if is_role_release(run):
         return {record["service"]: Unverified(before=record["before"]) for record in release_of_role(run).baselines}
-    if not run.in_site:
+    if not run.plan:
         return {}
     records = {}
     for result in host_results(run).values():

@@ -37,7 +37,7 @@ def site_warnings(run: Run) -> Iterator[str]:
         yield from (text for text in run.site.unknown_variables(run.active) if text not in refused)
     yield from variables_without_effect(run.site, run.active)
     yield from unlisted_nodes(run).warnings
-    if run.selects("firewall") and not run.selection:
+    if run.applies("firewall"):
         yield from stray_warnings(run)
     yield from client_warnings(run, list(results))
     yield from template_warnings(run)
@@ -48,7 +48,7 @@ def unknown_problems(run: Run) -> list[str]:
     """Return the unknown variables that stop a run. A deploy needs few of the variables, but a lost limit opens its port."""
     if not run.selection:
         return run.site.unknown_variables(run.active)
-    if "action" in run.selection:
+    if run.own.from_swarm:
         return []
     hosts = run.site.groups.hosts
     unknown = unknown_names(run.site.variables_of_all(hosts), known_variables())

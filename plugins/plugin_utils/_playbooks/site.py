@@ -18,7 +18,7 @@ def site_outcome(run: Run) -> Outcome:
     plan = run.result(SITE_PLAN)
     missed = missed_changes(run)
     behind = list(dict.fromkeys([*missed, *plan["_unplanned"]]))
-    following = [] if run.selection else [VERIFY]
+    following = [VERIFY] if run.own.is_whole else []
     if behind:
         following.insert(0, next_command(f"Update {list_names(behind)} as soon as possible", "site"))
     result, *uncovered = plan["_done"]

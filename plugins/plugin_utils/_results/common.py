@@ -95,7 +95,6 @@ class Comparison(Registered, total=False):
     before_plan: list[Json]
     read: bool
     prepares: bool
-    has_gwbridge: bool
     docker_runs: bool
     call: str
     skipping: list[str]
@@ -126,8 +125,6 @@ class HostPlan(Registered, total=False):
     notes: list[str]
     _unlisted: list[Json]
     _alone: bool
-    _underlay: list[Json]
-    """The MTUs with which the swarm was planned, if the test packets came with the plan."""
 
 
 SITE_HOST_PLAN = Result("site_host_plan", HostPlan)
@@ -141,8 +138,7 @@ class ShownPlan(Registered, total=False):
     _includes: list[Json]
     """The files of tasks of all phases with steps."""
     _files: list[Json]
-    """The same as the run includes them: with a batch, and without those that are `_shared` with the services."""
-    _shared: list[Json]
+    """The same as the run includes them: one file stands for the phases that share a module run."""
     _call: str
     """Below a `rescue`, the ID that each host records when it has completed the plan."""
     _planned: list[str]
@@ -165,11 +161,11 @@ class TaskFile(Registered, total=False):
     role: str
     tasks: str
     phases: list[str]
-    """Those that a batch applies."""
+    """Those that share its module run."""
 
 
 SITE_PHASE = Result("site_phase", TaskFile)
-HOST_BATCH = Result("__site_hosts", Registered)
+PHASES_OF_HOST = Result("__site_hosts", Registered)
 
 
 class Drains(Registered, total=False):

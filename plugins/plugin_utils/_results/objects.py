@@ -146,7 +146,6 @@ class Deployed(Registered, total=False):
     """What a deploy has changed."""
 
     _release: Json
-    _removes_contents: bool
     _planned: list[Json]
 
 

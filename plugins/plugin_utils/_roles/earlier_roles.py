@@ -73,7 +73,7 @@ def _uses(service: Json) -> Json:
 def with_planned(run: Run, subject: str, options: Json | None) -> Json | None:
     """Return the options of a task, with what the earlier roles would have changed."""
     found = [record for result in REGISTERED.values() for record in run.result(result).get("_planned", ())]
-    if not (options and found and run.check_mode) or run.planning:
+    if not (options and found and run.check_mode) or run.pending("networks", "services", "stacks", "containers"):
         return options
     created = {kind: names(record for record in found if record["kind"] == kind) for kind in CREATED}
     if subject in ("services", "stacks"):

@@ -16,7 +16,7 @@ NEEDS_PRUNE = (
 
 def leaves_to_prune(run: Run) -> bool:
     """Return whether other tasks of the run can have entries, too."""
-    return PRUNE not in run.roles and (bool(run.own_play) or run.has_own_plays())
+    return PRUNE not in run.roles and run.has_other_owners
 
 
 def prune_follows(run: Run) -> bool:

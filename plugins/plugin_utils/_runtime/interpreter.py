@@ -23,7 +23,7 @@ def execute_module(action: Any, module: str, options: Mapping[str, Any], variabl
         return action._execute_module(module, dict(options), task_vars=chosen, wrap_async=background)
 
     keep_lock_here(action, variables)
-    if not options.get("read", options).get("offline"):
+    if not options.get("offline"):
         if "gather" in options:
             return execute(None)
         info = LIVE_MANAGER_INFO.of(variables)

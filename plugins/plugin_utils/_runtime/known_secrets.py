@@ -15,7 +15,7 @@ import re
 import shlex
 import string
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from typing import Any
 from urllib.parse import quote, quote_plus
 
@@ -39,6 +39,7 @@ from ...module_utils._base.core.sensitive import (
 )
 from ...module_utils._base.core.sensitive_results import MODULES, WITH_LABELS, censored, with_censored_messages
 from ...module_utils._base.core.table import Json, dig
+from ...module_utils._site.model import ModuleCall
 from .ansible_internals import (
     has_ciphertext,
     loaded_variables,
@@ -188,13 +189,6 @@ def censored_message(message: str) -> str:
     return without_secrets(message)
 
 
-def censored_report(report: Json) -> Json:
-    """Return the services that a batch has read without secrets, as a task of cluster_info would."""
-    for learn_once in _LEARNERS:
-        learn_once()
-    return censored(report)
-
-
 def _with_censored_events(result: Json) -> Json:
     """Censor the error and the warnings, which Ansible has wrapped in its own objects."""
     revise_warnings(without_secrets)
@@ -210,6 +204,16 @@ def _with_censored_events(result: Json) -> Json:
 def _censored_warning(warning: Any) -> Any:
     text = warning_text(warning)
     return without_secrets(text) if rare_secrets_in(text) else warning
+
+
+def _shows_texts(call: ModuleCall, is_for_user: bool) -> bool:
+    """Return whether the result of a module can have texts of the user. The others return the state of a host, on which later tasks act."""
+    parts = ("services", *WITH_LABELS) if is_for_user else ("services",)
+    return call["name"] in MODULES or any(part in (call["options"].get("gather") or ()) for part in parts)
+
+
+def _censored_result(call: ModuleCall, result: Json, is_for_user: bool) -> Json:
+    return censored(without_effects(result), is_for_user) if _shows_texts(call, is_for_user) else with_censored_messages(result)
 
 
 @contextmanager
@@ -230,25 +234,26 @@ def with_known_secrets(action: Any, variables: Mapping[str, Any], is_for_user: b
     def execute_censored(module_name: str | None = None, module_args: Any = None, **options: Any) -> Json:
         given = action._task.args if module_args is None else module_args
         module = (module_name or action._task.action).rpartition(".")[2]
-        with_texts = ("services", *WITH_LABELS) if is_for_user else ("services",)
-        if module not in MODULES and not any(part in (given.get("gather") or ()) for part in with_texts):
-            result = dict(execute(module_name, packed(given), **options))
-            # the decryption of all variables takes time
-            if not (result.get("failed") or task_warnings(result) or module in QUOTE_TASKS):
-                return result
+        calls: Sequence[ModuleCall] = given["modules"] if module == "_phases" else [{"name": module, "options": given}]
+        with_texts = [call["options"] for call in calls if _shows_texts(call, is_for_user)]
+        if with_texts:
             learn_once()
-            return _with_censored_events(with_censored_messages(result))
-        learn_once()
-        learn(env_secrets(list(in_options(given))))
+            learn(env_secrets(list(in_options(with_texts))))
         # a host gets no secret that it does not get anyway
-        if used := secrets_in(given, NEVER_SHOWN):
+        if used := secrets_in(with_texts, NEVER_SHOWN):
             given = {**given, OPTION: sorted(used)}
-        has_record = "plans" in given or Context.of(given).returns_effects
-        with ExitStack() as stack:
-            if has_record:
-                stack.enter_context(without_connection_output(action))
-            result = without_effects(execute(module_name, packed(given), **options))
-        return _with_censored_events(censored(result, is_for_user))
+        has_record = any("plans" in call["options"] or Context.of(call["options"]).returns_effects for call in calls)
+        with without_connection_output(action) if has_record else nullcontext():
+            result = dict(execute(module_name, packed(given), **options))
+        has_failed = any(each.get("failed") for each in (result, *result.get("outcomes", ())))
+        # the decryption of all variables takes time
+        if not (with_texts or has_failed or task_warnings(result) or module in QUOTE_TASKS):
+            return result
+        learn_once()
+        if "outcomes" not in result:
+            return _with_censored_events(_censored_result(calls[0], result, is_for_user))
+        outcomes = [_censored_result(call, outcome, is_for_user) for call, outcome in zip(calls, result.pop("outcomes"), strict=False)]
+        return {**_with_censored_events(with_censored_messages(result)), "outcomes": outcomes}
 
     _LEARNERS.append(learn_once)
     try:

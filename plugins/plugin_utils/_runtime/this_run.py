@@ -51,9 +51,9 @@ def this_run(action: Any, variables: Mapping[str, Any] | None) -> dict[str, dict
     return {"_run": run}
 
 
-def timeout_name(variables: Mapping[str, Any]) -> str:
+def timeout_name(variables: Mapping[str, Any], role: str = "") -> str:
     """Return what the user sets to change the option wait_timeout of a task; "" if its role has no such variable."""
-    ours = our_roles(variables)
+    ours = [role] if role else our_roles(variables)
     if not ours:
         return "wait_timeout"
     role = ours[-1] if ours[0] in SHARED_ROLES else ours[0]

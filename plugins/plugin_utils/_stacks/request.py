@@ -60,7 +60,7 @@ type RunAll = Callable[[Sequence[ModuleRun]], Iterable[Json]]
 
 @dataclass(frozen=True)
 class StackRequest:
-    """The stacks of a task. `entries` is the option `plans` of the module `host_plan`."""
+    """The stacks of a task. `entries` are the modules to plan, with their options."""
 
     stacks: tuple[Stack, ...]
     entries: tuple[dict[str, Any], ...]

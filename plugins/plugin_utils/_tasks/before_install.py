@@ -9,30 +9,32 @@ from typing import Any
 
 from ...module_utils._base.core.plan import planned
 from ...module_utils._base.core.table import Json
+from ...module_utils._site.model import PLAN
 from .._plan.phases import PHASES
 from .._results.hosts import ENGINE_CONFIG
 from .._runtime.ansible_internals import host_variables, without_log
+from .._stacks.request import ModuleRun
+from .module_runs import send
 
 WITHOUT_ENGINE = ("daemon_config", "host", "firewall", "_floating", "stacks")
 """These modules need no Docker in check mode."""
-PLANNED = {phase.module for phase in PHASES}.difference(WITHOUT_ENGINE)
+PLANNED = {phase.module for phase in PHASES if phase.has_plan}.difference(WITHOUT_ENGINE)
 
 
-def run_or_plan(action: Any, variables: Mapping[str, Any], run_module: Callable[[], Json]) -> Json:
-    """Run the module of a task, or return its plan if the host lacks Docker or its SDK only because of check mode."""
-    result = run_module()
+def run_or_plan(action: Any, variables: Mapping[str, Any], call: ModuleRun, run_module: Callable[[Json], Json]) -> Json:
+    """Run a module with its options, or return its plan if the host lacks Docker or its SDK only because of check mode."""
+    module, options = call
+    result = run_module(options)
     if not (result.get("failed") and variables.get("ansible_check_mode") and _awaits_engine(action, variables)):
         return result
-    module, options = action._task.action.rpartition(".")[2], action._task.args
     if module in PLANNED:
-        return _plan(action, module, variables)
+        return _plan(action, call, variables)
     if module == "membership" and options.get("remote_addrs"):
         return {"changed": True, "steps": planned([("join", f"join the swarm as a {options.get('role')}")])["steps"]}
     if module == "_image_references":
         return {"changed": False, "images": [], "used": [], "warnings": ["Docker is not installed yet, so the images are not checked."]}
     if module == "cluster_info":
-        action._task.args = {**options, "offline": True}
-        return run_module()
+        return run_module({**options, "offline": True})
     return result
 
 
@@ -43,10 +45,10 @@ def _awaits_engine(action: Any, variables: Mapping[str, Any]) -> bool:
     return "_install" in engine and bool(engine["_install"] or engine.get("changed"))
 
 
-def _plan(action: Any, module: str, variables: Mapping[str, Any]) -> Json:
-    entry = {"name": module, "module": module, "options": action._task.args}
+def _plan(action: Any, call: ModuleRun, variables: Mapping[str, Any]) -> Json:
+    module, options = call
     with without_log(action):
-        result: Json = action._execute_module("meshwork.swarm._host_plan", {"plans": [entry]}, task_vars=variables)
+        (result,) = send(action, variables, [(PLAN, {"plans": [{"name": module, "module": module, "options": options}]})])
     action._remove_tmp_path(action._connection._shell.tmpdir)
     if result.get("failed"):
         return {"failed": True, "msg": result.get("msg", "")}

@@ -12,7 +12,7 @@ from typing import Any
 from .._model.tasks import Decision, LastLines, ModuleTask
 
 CONTROLLER = Path(__file__).parents[1]
-FILES = ("_roles/*/[a-z]*.py", "_playbooks/[a-z]*.py", "_*/*tasks.py", "_plan/batches.py")
+FILES = ("_roles/*/[a-z]*.py", "_playbooks/[a-z]*.py", "_*/*tasks.py", "_plan/phases.py")
 
 
 def declared_tasks() -> Iterator[ModuleTask[Any] | Decision[Any] | LastLines]:

@@ -18,7 +18,7 @@ LIMITS = ("swarm_published", "firewall_published")
 
 def loaded_limit_problems(task: Any, run: Run, manager: str) -> list[str]:
     """Return a problem if a role publishes ports, and tasks have changed the limits for only some of the nodes."""
-    if not run.own_play or run.own_play.role not in ("services", "stacks") or "firewall" in run.skipped_tags:
+    if "firewall" in run.skipped_tags:
         return []
     batch = run.site[run.caller].raw["ansible_play_batch"]
     outside = [host for host in run.site.groups.hosts if host not in batch]

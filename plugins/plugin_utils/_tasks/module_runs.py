@@ -2,10 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the modules of the tasks `services` and `stacks`, and shows the progress of services.
+"""Runs a list of modules on the host of a task, and shows the progress of services.
 
 A module has no output before it ends. So it ends when a service has made progress, and runs again to continue the wait.
-After a plan, all modules of a task run inside of the module `_deploy`.
 """
 
 import json
@@ -18,20 +17,21 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._site.model import DeployReport, DeployRequest
-from .._results.common import SITE_PHASE
-from .._roles.checks_role.failed_checks import SERVICES, STACKS
+from ...module_utils._site.model import FIRST_ANSWERS, PLAN, UNLOCK
+from .._runtime.ansible_internals import COLLECTION
+from .._runtime.interpreter import execute_module
 from .._runtime.messages import without_causes
 from .._runtime.output import UNREAD_HEALTH, is_ours, remember
 from .._runtime.results import merge_results
-from .._runtime.this_run import COLLECTION, forget_locks, this_run
+from .._runtime.this_run import this_run
+from .._stacks.failed_release import end_failed_release, end_restart_or_rollback, listed_group, read_release
 from .._stacks.request import ModuleRun
+from .confirmation import confirmed, with_own_process
 
-DEPLOY = f"{COLLECTION}_deploy"
-RELEASE_FILES = (SERVICES, STACKS, {**SERVICES, "tasks": "await"}, {**STACKS, "tasks": "await"})
-"""Each of these files of tasks has one task that runs modules."""
 OF_PROCESS = ("warnings", "deprecations", "ansible_facts")
 """Ansible returns these once for all modules of a run."""
+CRASHED = "The module has ended with an internal error. Please report this, with the versions of the collection and of Docker."
+"""Without a log, Ansible hides the error of a module, which could quote a secret."""
 ON_TERMINAL = sys.stdout.isatty()
 """Read when Ansible loads this file. The worker processes, which run the tasks, have no terminal."""
 PAUSE = 10
@@ -40,17 +40,18 @@ TERMINAL_PAUSE = 1
 """Seconds until the first update on a terminal."""
 
 
-def together(runs: Sequence[ModuleRun], unlocks: bool) -> DeployRequest:
-    """Return the options of the module `_deploy` that run these modules."""
-    return {"modules": [{"name": name, "options": options} for name, options in runs], "unlock": unlocks}
+def send(action: Any, variables: Mapping[str, Any], runs: Sequence[ModuleRun], in_background: bool = False) -> list[Json]:
+    """Start one module run, and return the results of the first few `runs`.
 
-
-def outcomes_of(result: DeployReport, host: str) -> list[Json]:
-    """Return the result of each module that ran inside of another one on a host, or the failure of the outer one."""
+    The module `_phases` has the source of all others, which is up to ten times as much to send. So a single module runs as itself.
+    """
+    name, options = runs[0]
+    if len(runs) == 1 and name not in (PLAN, FIRST_ANSWERS, UNLOCK):
+        return [execute_module(action, COLLECTION + name, options, variables, in_background)]
+    modules = [{"name": name, "options": options} for name, options in runs]
+    result = execute_module(action, f"{COLLECTION}_phases", {"modules": modules}, variables)
     if "outcomes" not in result:
-        return [{**result, "failed": True}]
-    if result.get("unlocked"):
-        forget_locks(host)
+        return [{**result, "failed": True, "msg": result.get("msg") or CRASHED}]
     first, *later = result["outcomes"]
     common = {name: value for name, value in result.items() if name in OF_PROCESS}
     return [{**first, **common}, *later]
@@ -59,17 +60,16 @@ def outcomes_of(result: DeployReport, host: str) -> list[Json]:
 class ModuleRuns:
     """The module runs of one task."""
 
-    def __init__(self, action: Any, variables: Mapping[str, Any], in_background: bool = False) -> None:
+    def __init__(self, action: Any, variables: Json, in_background: bool = False) -> None:
         self._action = action
         self._variables = variables
         self._in_background = in_background
-        self._follows_plan = variables.get(SITE_PHASE.name) in RELEASE_FILES
         self._pause = TERMINAL_PAUSE if ON_TERMINAL else PAUSE
         self._lines: dict[str, str] = {}
         self._logs: dict[str, list[str]] = {}
 
     def run(self, name: str, options: Json) -> Json:
-        """Run one module after a failure, and return its result."""
+        """Run one module, and return its result."""
         (result,) = self.run_all([(name, options)])
         return result
 
@@ -93,19 +93,32 @@ class ModuleRuns:
                 unfinished, progress = {}, {}
         return results
 
+    def run_release(self, runs: Sequence[ModuleRun]) -> list[Json]:
+        """Run all modules. If the services among them fail, apply `rollback_all`, and name those that stay on the new release."""
+        *earlier, last = self.run_all(runs)
+        # only the module services has a release, so no other failure rolls one back
+        if not (last.get("failed") and "_release" in last):
+            return [*earlier, last]
+        _name, options = runs[len(earlier)]
+
+        def roll_back(rollback: Json) -> Json:
+            return self.run("services", {**options, **rollback, "exclusive": False, "_returns_effects": None})
+
+        ended = end_restart_or_rollback(last, options["services"])
+        return [*earlier, ended or end_failed_release(last, listed_group(options["services"], read_release(last)), roll_back)]
+
     def _execute(self, runs: Sequence[ModuleRun], progress: Json) -> list[Json]:
         """Start one module run, and return the results of the first few `runs`. The first one continues the wait in `progress`."""
-        locking = this_run(self._action, self._variables)
+        locking = this_run(self._action, self._variables)["_run"]
         complete: list[ModuleRun] = []
         for name, options in runs:
             if name == "services":
                 options = self._with_output(options, {} if complete else progress)
-            complete.append((name, {**options, **locking}))
-        if not self._follows_plan:
-            name, options = complete[0]
-            return [self._action._execute_module(COLLECTION + name, options, task_vars=self._variables, wrap_async=self._in_background)]
-        result = self._action._execute_module(DEPLOY, {**together(complete, unlocks=False), **locking}, task_vars=self._variables)
-        return outcomes_of(result, self._action._task.delegate_to or self._variables["inventory_hostname"])
+            complete.append((name, {**options, "_run": {**locking, **options.get("_run", {})}}))
+        if complete[-1][0] != "firewall":
+            return send(self._action, self._variables, complete, self._in_background)
+        outcomes = send(self._action, with_own_process(self._action, self._variables), complete)
+        return [*outcomes[:-1], confirmed(self._action, self._variables, outcomes[-1])]
 
     def _with_output(self, options: Json, progress: Json) -> Json:
         """Return the options of the module `services` with those for its logs and its progress."""

@@ -53,7 +53,7 @@ class OwnEntries(WithLastDeploy):
 def with_only_own_entries(task: Any, run: Run) -> Run:
     """Return the run without the entries that the call of its role has not asked for."""
     role = next((role for role in run.roles if role in LISTS), "")
-    if not role or not run.own_play or run.with_plan or run.own_play.role == "stacks":
+    if not role:
         return run
     foreign = _foreign_lists(task, run.site[run.caller], role)
     return replace(run, site=run.site.changed(lambda whole: OwnEntries(whole, foreign))) if foreign else run

@@ -25,6 +25,7 @@ from .._roles.prune_role.calls import record_role
 from .._runtime.ansible_internals import COLLECTION, call_of, host_variables, hosts_in_limit, role_of
 from .._runtime.output import in_our_playbook, our_roles
 from .loaded_limits import loaded_limit_problems
+from .role_gate import CHANGING_ROLES
 from .unknown_names import name_problems
 
 CALL_FACT = "__live_manager_entered"
@@ -78,7 +79,7 @@ def begin_call(task: Any, run: Run, manager: str) -> list[str]:
     record_role(run, role, manager)
     if role in ROLES and prune_follows(run) and run.own.value(f"{role}_exclusive"):
         Display().display(f"The {role} without an entry stay until the role meshwork.swarm.prune runs.")
-    problems = loaded_limit_problems(task, run, manager)
+    problems = loaded_limit_problems(task, run, manager) if role in ("services", "stacks") else []
     for host in run.active if role == "attachments" else [manager]:
         problems += exclusive_problems(replace(run, host=host), role)
     return problems
@@ -86,8 +87,11 @@ def begin_call(task: Any, run: Run, manager: str) -> list[str]:
 
 def call_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
     """Return what a call of a role has for these hosts, and the role would ignore."""
-    hidden = hidden_entries(run.own, run.own_play.role, call_of(task)) if run.own_play else ()
-    return [*name_problems(task, run, hosts), *hidden]
+    if not run.own_play:
+        return []
+    role = run.own_play.role
+    misspelled = name_problems(task, run, hosts) if role in CHANGING_ROLES else []
+    return [*misspelled, *hidden_entries(run.own, role, call_of(task))]
 
 
 def inventory_warnings(run: Run) -> list[str]:

@@ -4,7 +4,7 @@
 
 """Decides, reads and plans for an action plugin. A task does one of these, or all for a deploy."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -15,10 +15,10 @@ from ansible.utils.display import Display
 from ...module_utils._base.core.apply_lock import process_has_ended
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Json
-from ...module_utils._site.model import DeployReport, DeployRequest
+from ...module_utils._site.model import PLAN, REPORT, UNLOCK
 from .._model.run import Run
 from .._plan.objects_alone import ALONE, inventory_needs_hosts, plan_needs_hosts, swarm_needs_hosts
-from .._plan.on_each_host import HostPlans, explained, requested_plans
+from .._plan.on_each_host import explained, requested_plans
 from .._results.common import LIVE_MANAGER_HOSTS, LIVE_MANAGER_VIEW
 from .._results.objects import STACKS_SELECTION
 from .._review.gates import compared_kinds
@@ -26,17 +26,10 @@ from .._roles.checks_role.early_checks import baseline_option, keep_baseline
 from .._roles.live_manager_role.tasks import compare_reports, read_membership
 from .._runtime.ansible_internals import without_log
 from .._runtime.command_plays import has_own_plays
-from .._runtime.interpreter import execute_module
 from .._runtime.output import warn_once
 from .._runtime.this_run import describe_run, end_with_ansible, forget_locks, lock_marker
-from .module_runs import DEPLOY
+from .module_runs import send
 from .task import current_run, refusal
-
-HOST_PLAN = "meshwork.swarm._host_plan"
-OF_DEPLOY = ("_images", "volumes", "networks", "secrets", "configs", "services", "_job_timers")
-"""The module `_deploy` can plan these, with much less source than `host_plan`."""
-CRASHED = "The plan has ended with an internal error. Please report this, with the versions of the collection and of Docker."
-"""Without a log, Ansible hides the error of a module, which could quote a secret."""
 
 
 def decide(action: Any, variables: Mapping[str, Any], decision: Callable[[Run], Mapping[str, Any]]) -> Json:
@@ -53,7 +46,7 @@ def read_host(action: Any, variables: Mapping[str, Any]) -> Json:
     """Return what `cluster_info` returns on the host of the task, or the reason why it cannot."""
     options = {**read_membership(current_run(action, variables)), "offline": True}
     try:
-        result: Json = execute_module(action, DEPLOY, DeployRequest(read=options), variables)
+        (result,) = send(action, variables, [(REPORT, options)])
     except AnsibleError as error:
         # an error of ssh or sudo, which another manager need not have
         result = {"msg": str(error)}
@@ -82,28 +75,24 @@ def leave_queue(action: Any, variables: Mapping[str, Any]) -> None:
         return
     forget_locks(variables["inventory_hostname"])
     with suppress(AnsibleError):
-        execute_module(action, DEPLOY, DeployRequest(unlock=True, _run=describe_run(variables)), variables)
+        send(action, variables, [(UNLOCK, {"_run": describe_run(variables)})])
 
 
-def plan_host(action: Any, variables: Mapping[str, Any], test_packets: Callable[[], Json] | None = None) -> Json:
-    """Return the plans of the host of the task, and on the manager those of the swarm.
-
-    `test_packets` returns the options for these just before the module starts, and `_tested` is their result.
-    """
+def plan_host(action: Any, variables: Mapping[str, Any]) -> Json:
+    """Return the plans of the host of the task, and on the manager those of the swarm."""
     run = current_run(action, variables, planning=True)
     requested = requested_plans(run)
-    options = _plan_options(action, run, requested)
+    options: Json = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
     is_deploy = bool(run.selection) and run.host == run.live_manager
-    if test_packets:
-        result = _plan(action, {**options, "test_packets": test_packets()}, variables)
-    elif not requested.entries:
-        result = DeployReport(plans={})
+    if not requested.entries:
+        result: Json = {"plans": {}}
     elif is_deploy and not (action._task.check_mode or requested.problems):
-        result = _plan_in_turn(action, run, options, variables)
+        baseline = baseline_option(replace(run, check_mode=False))
+        result = _plan_in_turn(action, run, {**options, "baseline": baseline}, variables)
     else:
         result = _plan(action, options, variables)
     if result.get("failed"):
-        return refusal(action, [result.get("msg") or CRASHED])
+        return refusal(action, [result["msg"]])
     if is_deploy:
         keep_baseline(result.get("baseline"))
     return {
@@ -111,18 +100,10 @@ def plan_host(action: Any, variables: Mapping[str, Any], test_packets: Callable[
         "mistakes": requested.problems,
         "notes": requested.warnings,
         "_unlisted": result.get("_unlisted", []),
-        **({"_tested": result["_tested"]} if test_packets else {}),
     }
 
 
-def _plan_options(action: Any, run: Run, requested: HostPlans) -> DeployRequest:
-    options: DeployRequest = {"plans": requested.entries, "_unlisted": compared_kinds(run)}
-    if run.selection and run.host == run.live_manager and _is_small(requested.entries) and not requested.problems:
-        options["baseline"] = baseline_option(replace(run, check_mode=bool(action._task.check_mode)))
-    return options
-
-
-def _plan_in_turn(action: Any, run: Run, options: DeployRequest, variables: Mapping[str, Any]) -> DeployReport:
+def _plan_in_turn(action: Any, run: Run, options: Json, variables: Mapping[str, Any]) -> Json:
     """Plan a deploy after the earlier ones of the same objects have ended."""
     end_with_ansible()
     deploy = describe_run(variables)
@@ -139,14 +120,9 @@ def _plan_in_turn(action: Any, run: Run, options: DeployRequest, variables: Mapp
     return result
 
 
-def _is_small(entries: Sequence[Json]) -> bool:
-    return all(entry["module"] in OF_DEPLOY for entry in entries)
-
-
-def _plan(action: Any, options: DeployRequest, variables: Mapping[str, Any]) -> DeployReport:
-    is_small = _is_small(options["plans"]) and "test_packets" not in options
+def _plan(action: Any, options: Json, variables: Mapping[str, Any]) -> Json:
     with without_log(action):
-        result: DeployReport = execute_module(action, DEPLOY if is_small else HOST_PLAN, options, variables)
+        (result,) = send(action, variables, [(PLAN, options)])
     return result
 
 

@@ -40,7 +40,7 @@ def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str
 
 
 def _has_other_engine(task: Any, run: Run) -> bool:
-    """Return whether `module_defaults` name another socket. They would reach some of our tasks, but neither the plan nor a batch."""
+    """Return whether `module_defaults` name another socket. They would reach the phases, but not their plan."""
     # the innermost entry of a name counts
     entries = {name: options for defaults in task.module_defaults or () for name, options in defaults.items()}
     ours = [options for name, options in entries.items() if name.removeprefix("group/").startswith(COLLECTION)]

@@ -6,7 +6,7 @@
 
 import functools
 import gc
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -86,6 +86,8 @@ NOTHING_TO_DO = {"changed": False, "nothing_to_do": True}
 """The result of a task whose module did not need to run."""
 OF_FAILURE = ("failed", "unreachable", "changed", "msg", "exception", "warnings", "module_stderr", "module_stdout")
 
+type Execute = Callable[[Sequence[Json | None]], list[Json]]
+
 # Ansible imports this file before it forks, so no task reads the files again
 role_variables()
 
@@ -156,7 +158,10 @@ def current_run(action: Any, variables: Mapping[str, Any], planning: bool = Fals
         has_own_plays=functools.cache(lambda: has_own_plays(action._task.get_loader())),
         inventory=functools.cache(functools.partial(inventory_alone, action._task)),
     )
-    return with_only_own_entries(action._task, limited(with_last_deploy(run, below_extra)))
+    run = limited(with_last_deploy(run, below_extra))
+    if play and play.role != "stacks" and not run.with_plan:
+        return with_only_own_entries(action._task, run)
+    return run
 
 
 def planning_run(action: Any, variables: Mapping[str, Any]) -> Run:
@@ -191,32 +196,42 @@ def refusal(action: Any, problems: Iterable[str]) -> Json:
     return {"failed": True, "changed": False, "msg": "\n".join(dict.fromkeys(problems))}
 
 
-def _with_long_forms(action: Any, run_module: Callable[[], Json]) -> Json:
-    """Run the module of a user's task, whose options can have the short forms of the inventory."""
-    given = action._task.args
-    try:
-        action._task.args = long_forms(action._task.action.rpartition(".")[2], given)
-    except SwarmError as error:
-        return {"failed": True, "changed": False, "msg": str(error)}
-    try:
-        return run_module()
-    finally:
-        action._task.args = given
-
-
 def with_phase(run_module: ActionRun) -> ActionRun:
     """Wrap the method `run` of an action plugin: the private option `_phase` names the function that returns the options."""
 
     @functools.wraps(run_module)
     def run_phase(action: Any, tmp: str | None = None, task_vars: Json | None = None) -> Json:
-        def execute() -> Json:
-            return run_or_plan(action, task_vars or {}, lambda: run_module(action, tmp, task_vars))
+        variables, given = task_vars or {}, action._task.args
+        module = action._task.action.rpartition(".")[2]
 
-        if incomplete := role_refusal(task_vars or {}):
+        def with_options(options: Json) -> Json:
+            action._task.args = options
+            try:
+                return run_module(action, tmp, task_vars)
+            finally:
+                # a task with `until` runs again
+                action._task.args = given
+
+        def execute(options: Json) -> Json:
+            return run_or_plan(action, variables, (module, options), with_options)
+
+        def execute_phase(options: Sequence[Json | None]) -> list[Json]:
+            # module_defaults can add options, such as docker_host
+            own = {name: value for name, value in given.items() if name != PHASE}
+            return [execute({**own, **(options[0] or {})})]
+
+        def execute_with_long_forms() -> Json:
+            try:
+                options = long_forms(module, action._task.args)
+            except SwarmError as error:
+                return {"failed": True, "changed": False, "msg": str(error)}
+            return execute(options)
+
+        if incomplete := role_refusal(variables):
             return refusal(action, [incomplete])
-        if PHASE in action._task.args:
-            return _run_phase(action, current_run(action, task_vars or {}), execute)
-        return _run_with_options(action, task_vars or {}, lambda: _with_long_forms(action, execute))
+        if PHASE in given:
+            return run_phases(action, current_run(action, variables), [MODULE_TASKS[given[PHASE]]], execute_phase)[0]
+        return _run_with_options(action, variables, execute_with_long_forms)
 
     return readable(run_phase)
 
@@ -242,34 +257,55 @@ def _run_with_options(action: Any, variables: Json, execute: Callable[[], Json])
     return result
 
 
-def _run_phase(action: Any, run: Run, execute: Callable[[], Json]) -> Json:
-    """Run the module of a task with the options of its phase."""
-    given = action._task.args
-    task = MODULE_TASKS[given[PHASE]]
-    gate = RoleGate() if task.only_reads else read_gate(run)
+def run_phases(action: Any, run: Run, tasks: Sequence[ModuleTask[Any]], execute: Execute) -> list[Json]:
+    """Compute the options of all phases, run them, and return their results up to the first failure. Each way in passes here.
+
+    `execute` gets the options of each phase, None if it has no work. It returns the results of the modules that it has run.
+    """
+    changing = [task for task in tasks if not task.only_reads]
+    gate = read_gate(run) if changing else RoleGate()
     if gate.problem:
-        return refusal(action, [gate.problem])
+        return [refusal(action, [gate.problem])]
     if gate.refusal:
         action._task.check_mode = True
         run = replace(run, check_mode=True)
-    options, problems = phase_options(task, run)
-    if not task.only_reads:
-        problems += call_problems(action._task, run, [run.caller, run.host])
-        warn_once(filter(None, [gate.warning, *play_warnings(run, task)]))
+    options, problems = _options_of(tasks, run)
+    if changing:
+        problems += [*run.site.problems, *call_problems(action._task, run, [run.caller, run.host])]
+        warn_once(filter(None, [gate.warning, *(warning for task in changing for warning in play_warnings(run, task))]))
     if problems:
-        return refusal(action, [with_variables(problem, run.own.source) for problem in problems])
-    # module_defaults can add options, such as docker_host
-    own = {name: value for name, value in given.items() if name != PHASE}
-    action._task.args = {**own, **(options or {})}
-    try:
-        result = task.after(run, dict(NOTHING_TO_DO) if options is None else execute())
-    finally:
-        # a task with `until` runs again
-        action._task.args = given
-    return finish_phase(action, run, task, gate.judge(result))
+        return [refusal(action, [with_variables(problem, run.own.source) for problem in problems])]
+
+    outcomes = iter(execute(options) if any(own is not None for own in options) else ())
+    results = []
+    for task, own in zip(tasks, options, strict=True):
+        outcome = dict(NOTHING_TO_DO) if own is None else next(outcomes, None)
+        if outcome is None:
+            # an earlier module has failed, and has left its work to the tasks of its role
+            break
+        if not run.in_site:
+            outcome = task.without_plan(run, outcome)
+        results.append(_finish(action, run, task, gate.judge(task.after(run, outcome))))
+        if results[-1].get("failed"):
+            break
+    return results
 
 
-def finish_phase(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> Json:
+def _options_of(tasks: Sequence[ModuleTask[Any]], run: Run) -> tuple[list[Json | None], list[str]]:
+    """Return the options of each module, None if it has nothing to do, and why they must not run."""
+    options: list[Json | None] = []
+    problems: list[str] = []
+    for task in tasks:
+        if task.on_manager and not run.changes_swarm:
+            options.append(None)
+            continue
+        options.append(task(run))
+        problems += run.site.differences(run.host, run.active, task.variables)
+        problems += task.problems(run)
+    return options, problems
+
+
+def _finish(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> Json:
     """Record and show what the module of a phase has done, and return the result for Ansible."""
     if run.in_site and not (run.check_mode or task.only_reads or action._task.no_log):
         note_applied(SWARM if task.on_manager else run.host, result)
@@ -278,19 +314,6 @@ def finish_phase(action: Any, run: Run, task: ModuleTask[Any], result: Json) -> 
         Display().display(f"{run.host}: {line}")
     keep_notes(run.host, result)
     return result
-
-
-def phase_options(task: ModuleTask[Any], run: Run) -> tuple[Json | None, list[str]]:
-    """Return the options of the module, None if it has nothing to do, and why it must not run."""
-    options = None
-    problems: list[str] = []
-    if run.changes_swarm or not task.on_manager:
-        options = task(run)
-        problems += run.site.differences(run.host, run.active, task.variables)
-        problems += task.problems(run)
-    if not task.only_reads:
-        problems += run.site.problems
-    return options, problems
 
 
 def _is_in_plan(run: Run, warning: Any) -> bool:

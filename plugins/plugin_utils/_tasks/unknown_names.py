@@ -14,13 +14,10 @@ from .._model.run import Run
 from .._model.site import known_variables
 from .._runtime.ansible_internals import call_of
 from .._runtime.command_plays import command_plays
-from .role_gate import CHANGING_ROLES
 
 
 def name_problems(task: Any, run: Run, hosts: Iterable[str]) -> list[str]:
     """Return a problem for each unknown variable of these hosts that is meant for us. A typo elsewhere stops no operation."""
-    if not run.own_play or run.own_play.role not in CHANGING_ROLES:
-        return []
     hosts = list(dict.fromkeys(hosts))
     names = meant_for_us(task, run.site.variables_of_all(hosts))
     return run.site.unknown_variables(hosts, only=names) if names else []

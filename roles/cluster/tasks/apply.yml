@@ -2,7 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The phase of site.
 - name: Check the state of all hosts
   meshwork.swarm._decide:
     what: prepare_cluster
@@ -17,8 +16,9 @@
 
 # With run_once, a failure ends the play: no host joins a swarm with wrong settings.
 - name: Create the swarm, or update its settings
-  meshwork.swarm._batch:
-    what: swarm
+  meshwork.swarm._phases:
+    phases: [cluster, first_ingress, join_tokens]
+  register: cluster_result
   run_once: true
   delegate_to: "{{ __live_manager_hosts.hosts.manager | default(inventory_hostname) }}"
 

@@ -24,15 +24,3 @@
     apply:
       tags: [always]
   when: __live_manager_hosts.hosts.limits | default([]) | length > 0
-
-- name: Check the state of all hosts
-  meshwork.swarm._decide:
-    what: prepare_cluster
-  register: cluster_states
-  run_once: true
-
-- name: Unlock managers, or read joining hosts again
-  ansible.builtin.include_tasks: "{{ cluster_tasks }}"
-  loop: "{{ cluster_states.tasks }}"
-  loop_control:
-    loop_var: cluster_tasks

@@ -21,5 +21,4 @@
 - name: Find out what is missing for this swarm
   meshwork.swarm.daemon_config:
     _phase: configure_engine
-    wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

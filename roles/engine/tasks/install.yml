@@ -29,5 +29,4 @@
   meshwork.swarm.daemon_config:
     _phase: configure_engine
     _installed: "{{ 'up_to_date' if __engine_checks_upgrade and engine_upgrade_check is not changed else 'done' }}"
-    wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

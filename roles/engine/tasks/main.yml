@@ -16,7 +16,6 @@
 - name: Configure the Engine, or find out what is missing
   meshwork.swarm.daemon_config:
     _phase: configure_engine
-    wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config
 
 - name: Check whether a host needs packages or a restart

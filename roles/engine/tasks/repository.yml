@@ -52,5 +52,4 @@
 - name: Find the requested versions in the repository
   meshwork.swarm.daemon_config:
     _phase: configure_engine
-    wait_timeout: "{{ engine_wait_timeout }}"
   register: engine_config

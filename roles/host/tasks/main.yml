@@ -17,7 +17,7 @@
 
     - name: Create or update docker_gwbridge
       ansible.builtin.include_tasks: finish.yml
-      when: __live_manager_hosts.has_gwbridge | default(true)
+      when: __live_manager_hosts.prepares | default(true)
       # Plays of users read this name. If there is work, gwbridge.yml replaces the result.
       register: host_gwbridge_result
 

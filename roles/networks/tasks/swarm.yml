@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Create or update the networks of the swarm
-  meshwork.swarm.networks:
-    _phase: create_swarm_networks
+  meshwork.swarm._phases:
+    phases: [networks]
   run_once: true
   delegate_to: "{{ networks_manager }}"
   register: networks_result

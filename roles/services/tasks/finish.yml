@@ -2,12 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Remove old objects of secrets and configs
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/old_contents.yml"
-
-- name: Remove secrets and configs
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/absent_contents.yml"
-
 - name: Clear stale conntrack entries for new UDP ports
   ansible.builtin.include_role:
     name: meshwork.swarm.ingress

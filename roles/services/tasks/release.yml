@@ -9,18 +9,22 @@
 
 - name: Deploy and check the release
   block:
-    - name: Create or update secrets and configs
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/contents.yml"
-
     - name: Create, update or remove services
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/deploy.yml"
+      meshwork.swarm._phases:
+        phases: [secrets, configs, services]
+      register: __services_result
+      run_once: true
+      delegate_to: "{{ services_manager }}"
 
-    - name: Remove old objects, and check the updated services
+    - name: Remove secrets and configs, and their old objects
+      meshwork.swarm._phases:
+        phases: [old_secrets, old_configs, absent_secrets, absent_configs]
+      run_once: true
+      delegate_to: "{{ services_manager }}"
+
+    - name: Check the updated services
       ansible.builtin.include_tasks: finish.yml
-      when: >-
-        __services_result._release is defined
-        or __services_result._removes_contents is defined
-        or __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
+      when: __services_result._release is defined or __live_manager_hosts.hosts.new_udp_ports | default([]) | length > 0
   always:
     - name: Update the edge after a failure
       ansible.builtin.include_role:

@@ -5,10 +5,14 @@
 - name: Apply the release
   block:
     - name: Create, update or remove services
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/deploy.yml"
+      meshwork.swarm._phases:
+        phases: "{{ site_phase.phases }}"
+      register: __services_result
+      run_once: true
+      delegate_to: "{{ services_manager }}"
   always:
     - name: Check the services after a failed release
       ansible.builtin.include_role:
         name: meshwork.swarm.checks
         tasks_from: after_failure
-      when: site_phase is defined and __services_result.failed | default(false)
+      when: __services_result.failed | default(false)

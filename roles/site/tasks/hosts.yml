@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# plugins/plugin_utils/_plan/batches.py decides which phases share this module run.
+# plugins/plugin_utils/_plan/phases.py decides which phases share this module run.
 - name: Configure the hosts
-  meshwork.swarm._batch:
-    what: hosts
+  meshwork.swarm._phases:
+    phases: "{{ site_phase.phases }}"
   register: __site_hosts
 
 - name: Check whether a host needs packages or a restart

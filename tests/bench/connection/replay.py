@@ -98,8 +98,9 @@ class Connection(ConnectionBase):
         answer: dict[str, Any] = {"ping": "pong"}
         if b".modules.cluster_info" in payload:
             answer = cluster_info(int(self.get_option("remote_addr").removeprefix("host")), self.get_option("hosts"))
-        elif b".modules._host_plan" in payload:
-            answer = {"plans": {name.decode(): NO_STEPS for name in re.findall(rb'"name": "(\w+)", "module"', payload)}}
+        elif b".modules._phases" in payload:
+            names = re.findall(rb'"name": "(\w+)", "module"', payload)
+            answer = {"outcomes": [{"plans": {name.decode(): NO_STEPS for name in names}}]}
         return 0, json.dumps(answer).encode(), b""
 
     def put_file(self, in_path: str, out_path: str) -> None:

@@ -64,10 +64,10 @@ def test_a_module_ends_with_ansible(number: signal.Signals, tmp_path: Path) -> N
 def test_every_module_that_changes_something_knows_its_run() -> None:
     routing = yaml.safe_load((CHECKOUT / "meta" / "runtime.yml").read_text())["plugin_routing"]["modules"]
     routed = {name for name, route in routing.items() if route == {"action_plugin": "meshwork.swarm.run"}}
-    # host_plan and _answers only read, but need an action plugin for their options
-    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers", "_deploy", "_host_plan"}
+    # _answers only reads, but needs an action plugin for its options
+    own = {path.stem for path in (CHECKOUT / "plugins" / "action").glob("*.py")} - {"run", "read", "_answers"}
     # its action plugin gives the run to each of its modules
-    own.remove("_batch")
+    own.remove("_phases")
     # status only reads; its action plugin chooses between the user and root
     own.remove("_status")
     # the command of a user takes no lock

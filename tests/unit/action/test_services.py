@@ -29,6 +29,7 @@ class Runs:
             "no_log": False,
             "diff": False,
             "action": "services",
+            "delegate_to": None,
             **task,
         }
         shell = SimpleNamespace(tmpdir=None)

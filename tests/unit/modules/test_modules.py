@@ -232,6 +232,7 @@ def test_the_action_group_has_every_module_that_uses_an_engine() -> None:
         "_maintenance_host",
         "_maintenance_swarm",
         "_node_addresses",
+        "_phases",
         "_rebalance",
         "_status",
         "_wait",
@@ -453,7 +454,7 @@ def test_plans_and_steps_do_not_show_tokens() -> None:
     plan = module.plan_membership(requested, module.HostMembership(own_membership(FakeEngine())))
     assert plan.steps[0].call.body["JoinToken"] == _tokens(manager)[0]
     cluster = importlib.import_module(UTILITIES + "_operations.swarm.apply")
-    found = cluster.Cluster(own_membership(manager), cluster.read_swarm(manager.get("/swarm")))
+    found = cluster.LocalNode(own_membership(manager), cluster.read_swarm(manager.get("/swarm")))
     change = cluster.plan_cluster(cluster.RequestedCluster({"snapshot_interval": 1}), found)
     step = plan.steps[0]
     for shown in (requested, plan, plan.table(), step, step.call, step.shown(), found, change, change.steps[0].call.body):

@@ -19,8 +19,8 @@ import pytest
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 PREFIX = "ansible_collections.meshwork.swarm.plugins."
-LIMITS = {"_deploy": (360, 1_930_000), "services": (250, 1_540_000), "_answers": (125, 620_000)}
-"""The most files and bytes of each module, about a tenth above what it needs. A deploy runs only `_deploy`, and the roles the other two."""
+LIMITS = {"_phases": (690, 4_100_000), "services": (250, 1_540_000), "_answers": (125, 620_000)}
+"""The most files and bytes of each module, about a tenth above what it needs. A deploy runs all three."""
 
 
 @functools.cache
@@ -63,9 +63,9 @@ def test_a_deploy_sends_few_files_and_bytes(module: str) -> None:
     assert size <= most_bytes, advice
 
 
-def test_the_plan_of_a_deploy_has_no_planner_of_a_host() -> None:
-    folders = {folder for file in payload("_deploy") for folder in file.parent.relative_to(PLUGINS).parts}
-    assert {"spec", "secret_rotation", "network_replacement"} <= folders
+def test_the_module_services_has_no_planner_of_a_host() -> None:
+    folders = {folder for file in payload("services") for folder in file.parent.relative_to(PLUGINS).parts}
+    assert {"spec", "rollout"} <= folders
     assert not folders & {"_firewall", "settings", "containers", "ingress", "maintenance", "evidence"}
 
 

@@ -7,6 +7,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import Item
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.definitions.model import changes_of, read_network
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import site_module
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.addresses import host_addresses
 from fakes.engine import FakeEngine
 from fakes.site import report, run_of
@@ -70,7 +71,7 @@ def test_a_worker_without_it_stops_only_a_run_that_would_fail(monkeypatch, swarm
     manager = swarm("node1")
     monkeypatch.setattr(read_plans, "reading_engine", lambda _params: manager)
     entry = {"name": "networks", "module": "networks", "options": {"networks": [NETWORK], "_site": site}}
-    plan = read_plans.plan_entries([entry], read_plans.deploy_module)["networks"]
+    plan = read_plans.plan_entries([entry], site_module)["networks"]
     assert bool(plan["problems"]) is fails
     (message,) = plan["problems"] + plan["warnings"]
     assert "is not enabled on node2" in message

@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One address that follows a task, and networks with the same gateway."""
 
-from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any
 
@@ -16,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._results.common imp
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.fixed_addresses import address_problems
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.networks_role.tasks import judge_local_networks
 from fakes.engine import Json
-from fakes.site import report, run_of
+from fakes.site import narrowed, report, run_of
 
 INTERFACES = {"lo": [], "eth0": [], "eth1": [], "docker0": [], "docker_gwbridge": [], "br-0123456789ab": [], "veth1": []}
 ON_NODE3 = {"placement": {"constraints": ["node.hostname == node3"]}}
@@ -138,7 +137,7 @@ def test_a_missing_parent_is_one_problem_without_the_interfaces_of_docker() -> N
 @pytest.mark.parametrize(("running", "network", "stops"), [("old", "dns", True), ("new", "dns", False), ("old", "other", False)])
 def test_a_deploy_counts_the_service_that_already_has_the_address(running: str, network: str, stops: bool) -> None:
     listed = [{"name": running, "stack": "", "replicas": 1, "networks": [{"name": "dns"}]}]
-    run = replace(site(FIXED, service("new", network)), selection={"service": ["new"]})
+    run = narrowed(site(FIXED, service("new", network)), {"service": ["new"]})
     run.info["services"] = listed
     assert ("the services new, old use it" in str(address_problems(run))) == stops
 

@@ -72,8 +72,8 @@ def run(name, options):
     return {{"changed": False, **answer}}
 
 sys.path[:0] = {paths!r}
-if name in ("_deploy", "_batch") or "test_packets" in options:
-    from simulated_deploy import serve
+if name == "_phases":
+    from simulated_phases import serve
     print(json.dumps(serve(options, run)))
 else:
     print(json.dumps(run(name, options)))
@@ -132,7 +132,7 @@ class Played:
     output: str
     calls: Sequence[Called]
     runs: Sequence[tuple[str, str]]
-    """The host and the module of each module run. A run of `_deploy`, `_batch` or `_host_plan` can have several `calls`."""
+    """The host and the module of each module run. A run of `_phases` can have several `calls`."""
 
     @property
     def changes(self) -> list[tuple[str, str]]:

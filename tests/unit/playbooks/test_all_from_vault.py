@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.hidd
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_plans
 from fakes.edge import node, service, swarm, written
 from fakes.engine import FakeEngine
+from fakes.module import run_in_phases
 
 from .conftest import CHANGED, Node
 
@@ -116,7 +117,7 @@ def test_the_engine_calls_and_the_files_are_the_same(play, run_module, monkeypat
         request = asked.of("_host_plan")["node1"]
         entries = [entry for entry in request["plans"] if entry["module"] in ON_ENGINE]
         KNOWN.clear()
-        plans = run_module("_host_plan", engine, {"plans": entries, "_sensitive": request.get("_sensitive")})["plans"]
+        plans = run_in_phases(run_module, engine, "_host_plan", {"plans": entries}, _sensitive=request.get("_sensitive"))["plans"]
         plans.update({entry["name"]: CHANGED for entry in request["plans"] if entry["module"] in WITH_FILES})
         done = play("site", nodes, *arguments, plans={"*": {"*": {}, **plans}}, **world, **variables)
         assert done.returncode == 0, done.output

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Each module run costs a second or two. A deploy that needs only its manager has few, all of one module."""
+"""Each module run costs a second or two. A deploy that needs only its manager has few."""
 
 import pytest
 import yaml
@@ -13,7 +13,8 @@ from .conftest import CHANGED, Node
 from .test_week import LISTING
 
 HOSTS = {"m1": Node("manager"), "m2": Node("manager"), "w1": Node()}
-ONE_RUN = [("m1", "_deploy")]
+READ_AND_PLAN = [("m1", "cluster_info"), ("m1", "_phases")]
+FOUR_RUNS = ["m1"] * 4
 WEB = {"service": "web", "swarm_services": [{"name": "web", "image": "web:1"}]}
 UNCHANGED = {"*": {"*": {}}}
 RELEASE = ["cluster_info", "_host_plan", "_answers", "services", "_answers", "_unlock"]
@@ -37,6 +38,10 @@ def modules(done):
     return [call.module for call in done.calls]
 
 
+def hosts_of_runs(done):
+    return [host for host, _module in done.runs]
+
+
 STEPS = {"steps": [{**CHANGED["steps"][0], "item": "service shop_web", "call": "", "impact": ""}]}
 
 
@@ -45,13 +50,13 @@ def test_a_stack_takes_four_runs_for_all_its_waves(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "_host_plan", "_answers", "services", "services", "_answers", "_unlock"]
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 def test_an_unchanged_stack_takes_two_runs(shop, play):
     done = play("stack", HOSTS, listing=LISTING, plans=UNCHANGED, stack="shop", swarm_stacks=[shop])
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == READ_AND_PLAN
 
 
 def test_a_variable_of_the_last_deploy_takes_no_further_run(shop, play):
@@ -59,7 +64,7 @@ def test_a_variable_of_the_last_deploy_takes_no_further_run(shop, play):
     assert done.returncode == 0, done.output
     assert modules(done).count("_host_plan") == 1
     assert done.of("services")["m1"]["services"][0]["image"] == "web:3"
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 @pytest.mark.parametrize(("playbook", "variables"), [("service", WEB), ("restart", {"stack": "shop"}), ("rollback", {"stack": "shop"})])
@@ -67,7 +72,7 @@ def test_a_change_of_services_takes_four_runs(play, playbook, variables):
     done = play(playbook, HOSTS, listing=LISTING, **variables)
     assert done.returncode == 0, done.output
     assert modules(done) == RELEASE
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 def test_a_secret_that_does_not_change_takes_no_run(play):
@@ -75,7 +80,7 @@ def test_a_secret_that_does_not_change_takes_no_run(play):
     plans = {"*": {"secrets": {"results": {"secrets": [{"name": "key", "object": "key-1"}]}}}}
     done = play("service", HOSTS, plans=plans, service="web", swarm_services=services, swarm_secrets=[{"name": "key", "content": "abc"}])
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 ROTATED = {"name": "key", "object": "key-3", "old_objects": ["key"]}
@@ -95,7 +100,7 @@ def answer_with(monkeypatch, **results):
     monkeypatch.setattr(conftest, "answers", lambda *arguments: {**answers(*arguments), **results})
 
 
-def test_changed_secrets_and_configs_and_their_old_objects_go_with_the_services(play, monkeypatch, tmp_path):
+def test_changed_secrets_and_configs_go_with_the_services_and_their_old_objects_follow(play, monkeypatch, tmp_path):
     answer_with(monkeypatch, secrets={"changed": True, "secrets": [ROTATED]})
     message = "{{ services_secrets_result.secrets[0].object }} {{ services_secrets_result.changed }} {{ services_configs_result.changed }}"
     reading = {"hosts": "m1", "gather_facts": False, "tasks": [{"debug": {"msg": message}}]}
@@ -104,7 +109,7 @@ def test_changed_secrets_and_configs_and_their_old_objects_go_with_the_services(
     assert done.returncode == 0, done.output
     assert modules(done)[3:] == ["secrets", "configs", "services", "secrets", "_answers", "_unlock"]
     assert done.of("secrets")["m1"]["secrets"] == [{"name": "key", "state": "present", "keep_previous": False}]
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == [*FOUR_RUNS, "m1"]
     assert "key-3 True False" in done.output
     assert "hunter2" not in done.output
 
@@ -122,7 +127,6 @@ def test_a_failed_release_is_rolled_back_and_keeps_the_old_objects(play, monkeyp
     assert done.returncode == 2, done.output
     assert modules(done)[3:] == ["secrets", "configs", "services", "services", "_unlock"]
     assert done.of("services")["m1"]["_roll_back"] == ["web"]
-    assert "_shared" not in done.of("services")["m1"]
 
 
 def test_an_old_object_that_cannot_be_removed_rolls_nothing_back(play, monkeypatch):
@@ -131,7 +135,7 @@ def test_an_old_object_that_cannot_be_removed_rolls_nothing_back(play, monkeypat
     done = play("service", {"m1": Node("manager", refusing="secrets")}, **{**WITH_CONTENTS, "plans": plans})
     assert done.returncode == 2, done.output
     assert "The host has refused." in done.text
-    assert modules(done)[3:] == ["configs", "services", "secrets", "_answers", "_unlock"]
+    assert modules(done)[3:] == ["configs", "services", "secrets", "_unlock"]
 
 
 @pytest.mark.parametrize("shell", ["4", ""], ids=["new value", "value of the last deploy"])
@@ -143,7 +147,7 @@ def test_the_runs_of_a_stack_with_a_url_and_keep_env(shop, play, monkeypatch, sh
         check = {"url": f"http://127.0.0.1:{server.server_port}/", "stack": "shop"}
         done = play("stack", HOSTS, listing=LISTING, plans=plans_with(STEPS), swarm_checks=[check], **stack)
     assert done.returncode == 0, done.output
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
@@ -153,7 +157,7 @@ def test_the_checks_of_an_unchanged_service_go_with_its_plan(play, monkeypatch):
     done = play("service", HOSTS, plans=UNCHANGED, swarm_checks=[{"service": "web", "port": 80}], **WEB)
     assert done.returncode == 0, done.output
     assert modules(done) == ["cluster_info", "_host_plan", "_answers"]
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == READ_AND_PLAN
 
 
 def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play):
@@ -162,13 +166,13 @@ def test_a_release_is_verified_only_after_the_controller_has_asked_its_urls(play
         done = play("service", HOSTS, swarm_checks=[{"url": f"http://127.0.0.1:{server.server_port}/"}], **WEB)
     assert done.returncode == 0, done.output
     assert modules(done) == RELEASE
-    assert done.runs == ONE_RUN * 4
+    assert hosts_of_runs(done) == FOUR_RUNS
 
 
 def test_check_mode_takes_two_runs_and_sends_no_check(play):
     done = play("service", HOSTS, "--check", **WEB)
     assert modules(done) == ["cluster_info", "_host_plan"], done.output
-    assert done.runs == ONE_RUN * 2
+    assert done.runs == READ_AND_PLAN
 
 
 def test_a_deploy_that_needs_other_hosts_takes_no_lock_before_it_has_read_them(shop, play):
@@ -178,4 +182,4 @@ def test_a_deploy_that_needs_other_hosts_takes_no_lock_before_it_has_read_them(s
 
 def test_the_verbosity_does_not_change_the_runs(play):
     done = play("service", HOSTS, "-vvv", **WEB)
-    assert (modules(done), done.runs) == (RELEASE, ONE_RUN * 4), done.output
+    assert (modules(done), hosts_of_runs(done)) == (RELEASE, FOUR_RUNS), done.output

@@ -31,14 +31,14 @@ def read_hosts(done):
 def test_converged_objects_take_two_module_runs(play, tmp_path):
     done = play("site", HOSTS, *TAGS, groups=GROUPS, plans=changing(), site_fail_on_changes=True, site_plan_path="plan.json", **OBJECTS)
     assert done.returncode == 0, done.output
-    assert done.runs == [("m1", "_deploy")] * 2
+    assert done.runs == [("m1", "cluster_info"), ("m1", "_phases")]
     assert "Nothing to do. Compared only networks, services." in done.text
     assert json.loads((tmp_path / "plan.json").read_text())["status"] == "unchanged"
 
 
 def test_mounts_need_no_host_while_nothing_changes(play):
     done = play("site", HOSTS, *TAGS, plans=changing(), **{**OBJECTS, **MOUNTING})
-    assert done.runs == [("m1", "_deploy")] * 2, done.output
+    assert done.runs == [("m1", "cluster_info"), ("m1", "_phases")], done.output
 
 
 def test_a_changed_service_is_compared_and_applied_on_the_manager(play):

@@ -46,7 +46,7 @@ def test_the_role_runs_the_modules_of_the_playbook_with_the_variables_of_the_pla
 @pytest.mark.daily
 def test_without_a_change_each_host_runs_two_modules_and_the_play_continues(play):
     done = play(own(post_tasks=[LATER]), HOSTS, plans=NOTHING)
-    assert sorted(done.runs) == [(host, module) for host in HOSTS for module in ("_host_plan", "cluster_info")], done.output
+    assert sorted(done.runs) == [(host, module) for host in HOSTS for module in ("_phases", "cluster_info")], done.output
     assert "Nothing to do: 2 hosts" in done.output and "later on m1" in done.output and "later on w1" in done.output
 
 

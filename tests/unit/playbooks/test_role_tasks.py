@@ -40,7 +40,7 @@ def test_six_roles_change_nothing_in_few_tasks(play: Play, tmp_path: Path) -> No
     tasks = re.findall(r"^TASK \[(.*)\]", done.output, re.MULTILINE)
     assert len(tasks) <= ROLE_TASKS, "\n".join(tasks)
     of_each_host = ["daemon_config", "host", "cluster_info", "firewall"]
-    of_swarm = ["cluster", "networks", "_answers", "secrets", "configs", "services"]
+    of_swarm = ["cluster", "networks", "_answers", "_phases"]
     assert [module for host, module in done.runs if host == "w2"] == of_each_host
     assert [module for host, module in done.runs if host == "m1"] == of_each_host + of_swarm
 

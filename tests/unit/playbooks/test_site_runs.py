@@ -38,8 +38,8 @@ def test_the_module_runs_of_a_first_site(play: Play) -> None:
     assert runs(done, "w1") == runs(done, "w2") == [*OF_EACH_HOST, "membership", "cluster_info"]
     assert runs(done, "m1") == [*OF_EACH_HOST, "cluster", "cluster_info", "cluster_info", "networks", "services", "_answers"]
     processes = {host: [module for name, module in done.runs if name == host] for host in ("w1", "m1")}
-    assert processes["w1"] == ["cluster_info", "_host_plan", "_batch", "_batch"]
-    assert processes["m1"] == ["cluster_info", "_host_plan", "_batch", "_batch", "_batch", "_deploy"]
+    assert processes["w1"] == ["cluster_info", "_preflight_host", "_phases", "_phases", "_phases"]
+    assert processes["m1"] == ["cluster_info", "_preflight_host", "_phases", "_phases", "_phases", "cluster_info", "_phases"]
 
 
 @pytest.mark.parametrize(("failing", "later"), [("host", "firewall"), ("networks", "services")])
@@ -74,7 +74,7 @@ def test_the_first_services_of_a_swarm_are_compared(play: Play, monkeypatch: pyt
     assert done.returncode == 0, done.output
     assert runs(done, "m1")[-2:] == ["services", "_answers"]
     assert done.of("_answers")["m1"]["request"]["only_services"] == []
-    assert done.runs[-1] == ("m1", "_deploy")
+    assert done.runs[-1] == ("m1", "_phases")
 
 
 def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_object(play: Play) -> None:
@@ -88,14 +88,15 @@ def test_a_converged_site_takes_two_module_runs_on_each_host_with_any_kind_of_ob
 OF_HOSTS = {"*": {}, "engine": CHANGED, "host": CHANGED, "firewall": CHANGED}
 
 
-def batches(done: Played, host: str) -> list[str]:
-    return [module for name, module in done.runs if name == host and module not in ("cluster_info", "_host_plan", "_answers", "_lock")]
+def after_plan(done: Played, host: str) -> list[str]:
+    modules = [module for name, module in done.runs if name == host and module not in ("cluster_info", "_answers", "_lock")]
+    return modules[modules.index("_phases") + 1 :]
 
 
 def test_a_change_of_several_phases_is_one_module_run(play: Play) -> None:
     done = play("site", {"m1": Node("manager"), "w1": Node()}, plans={"*": OF_HOSTS})
     assert done.returncode == 0, done.output
-    assert batches(done, "w1") == ["_batch"]
+    assert after_plan(done, "w1") == ["_phases"]
     assert runs(done, "w1")[2:] == ["daemon_config", "host", "cluster_info", "firewall"]
 
 
@@ -104,14 +105,14 @@ def test_the_restart_of_one_member_comes_before_the_firewall_of_all_hosts(play: 
     plans = {"*": OF_HOSTS, "w1": {"engine": {**CHANGED, "results": left}}}
     done = play("site", {"m1": Node("manager"), "w1": Node(), "w2": Node()}, plans=plans)
     assert done.returncode == 0, done.output
-    assert batches(done, "w2") == ["daemon_config", "host", "firewall"]
+    assert after_plan(done, "w2") == ["daemon_config", "host", "firewall"]
 
 
 def test_the_packages_of_a_new_host_keep_their_tasks(play: Play) -> None:
     installs = {"engine": {**CHANGED, "results": {"_install": {"packages": ["docker.io"]}}}}
     done = play("site", {"m1": Node("manager"), "w1": Node(swarm="")}, plans={"*": OF_HOSTS, "w1": installs})
     assert done.returncode == 0, done.output
-    assert batches(done, "w1") == ["daemon_config", "_batch", "_batch"]
+    assert after_plan(done, "w1") == ["daemon_config", "_phases", "_phases"]
 
 
 def test_a_restart_that_the_plan_did_not_have_is_not_left_out(play: Play) -> None:
@@ -222,3 +223,40 @@ def test_the_defaults_of_a_module_can_use_a_variable_that_only_the_managers_have
     own = play_with_role(tmp_path, module_defaults={"meshwork.swarm.services": options})
     done = play(own, {"m1": Node("manager"), "w1": Node()}, plans={"*": {"*": {}, "services": CHANGED}}, **OBJECTS)
     assert (done.returncode, bool(done.changes)) == (0, True), done.output
+
+
+def own_play(folder: Path, *tasks: dict, **keywords: object) -> str:
+    own = folder / "own.yml"
+    own.write_text(json.dumps([{"hosts": "swarm", "gather_facts": False, "tasks": tasks, **keywords}]))
+    return str(own)
+
+
+def services_role(**variables: object) -> dict:
+    return {"ansible.builtin.include_role": {"name": "meshwork.swarm.services"}, "vars": variables}
+
+
+KEY = [{"name": "key", "content": "of-the-shop"}]
+
+
+@pytest.mark.parametrize("name", ["group/meshwork.swarm.swarm", "meshwork.swarm.services"])
+def test_the_phases_of_a_role_share_a_run_and_get_the_defaults_of_their_modules(play: Play, tmp_path: Path, name: str) -> None:
+    role = services_role(services_list=OBJECTS["swarm_services"], services_secrets=KEY)
+    done = play(own_play(tmp_path, role, module_defaults={name: {"docker_host": "unix:///run/other.sock"}}), {"m1": Node("manager")})
+    assert done.of("services")["m1"]["docker_host"] == "unix:///run/other.sock", done.output
+    assert ("docker_host" in done.of("secrets")["m1"]) == name.startswith("group/")
+    assert [module for _host, module in done.runs if module in ("_phases", "secrets", "services")] == ["_phases"]
+
+
+def test_check_mode_remembers_the_services_of_an_earlier_call(play: Play, tmp_path: Path) -> None:
+    first = services_role(services_list=[{"name": "web", "image": "web:1", "secrets": []}])
+    second = services_role(services_secrets=[{"name": "key", "state": "absent"}])
+    done = play(own_play(tmp_path, first, second), {"m1": Node("manager")}, "--check")
+    assert done.of("secrets")["m1"]["services_updated_earlier"] == ["web"], done.output
+
+
+def test_the_steps_of_the_hosts_are_not_printed_as_a_result(play: Play) -> None:
+    found = conftest.answers("m1", {"m1": Node("manager")}, {}, {})["daemon_config"]
+    changed = {**found, "changed": True, "steps": [{"action": "set", "description": "set labels to of-the-vault"}]}
+    done = play("site", {"m1": Node("manager", results={"daemon_config": changed})}, "-v", plans={"*": OF_HOSTS})
+    assert done.returncode == 0, done.output
+    assert "of-the-vault" not in done.output

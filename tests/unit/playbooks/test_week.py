@@ -56,7 +56,7 @@ def test_the_inventory_decides_how_the_running_services_are_tested(play: Play, p
     services = [{"name": "other", "image": "{{ undefined }}", "failure_timeout": 0}]
     done = play(playbook, {"m1": Node("manager")}, listing=LISTING, service="shop_web,other", swarm_stacks=stacks, swarm_services=services)
     assert done.returncode == 0, done.output
-    assert done.runs == [("m1", "_deploy")] * 4
+    assert done.runs == [("m1", module) for module in ("cluster_info", "_phases", "services", "_phases")]
     (plan,) = done.of("_host_plan")["m1"]["plans"]
     for entries in (plan["options"]["services"], done.of("services")["m1"]["services"]):
         options = {entry["name"]: (entry.get("failure_timeout"), entry.get("check_image")) for entry in entries}

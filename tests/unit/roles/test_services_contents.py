@@ -11,10 +11,7 @@ import pytest
 
 Play = Callable[..., tuple[list[str], str]]
 ROLE = Path(__file__).resolve().parents[3] / "roles" / "services"
-TASKS = [
-    {"ansible.builtin.import_tasks": str(ROLE / "tasks" / f"{name}.yml")}
-    for name in ("contents", "update", "old_contents", "absent_contents")
-]
+TASKS = [{"meshwork.swarm._phases": {"phases": [name]}} for name in ("secrets", "services", "old_secrets", "absent_secrets")]
 FILES = (ROLE / "defaults" / "main.yml",)
 SERVICES = [
     {"name": "api", "image": "shop:2", "secrets": [{"source": "db"}]},
@@ -23,7 +20,7 @@ SERVICES = [
 ]
 SECRETS = [{"name": "db", "content": "new"}]
 FIRST = 'secrets secrets=[{"name": "db", "content": "new"}] services_updated_later=["api", "old", "web"]'
-PLANNED = '"secrets": ["db"], "configs": [], "newest_secrets": {"db": "db-2"}, "newest_configs": {}'
+PLANNED = '"secrets": ["db"], "configs": [], "newest_secrets": {%s}, "newest_configs": {}'
 LAST = 'secrets secrets=[{"name": "db", "state": "present"}]'
 
 
@@ -39,5 +36,5 @@ def test_services_get_new_secrets_with_their_other_changes(
     variables = {"live_manager_host": "one", "services_manager": "one", "swarm_services": SERVICES, "swarm_secrets": SECRETS}
     done, output = play(TASKS, {"secrets": [secret]}, files=FILES, role_path=str(ROLE), check=check, **variables)
     assert done[:1] == [FIRST], output
-    assert done[1].startswith("services ") and PLANNED in done[1]
+    assert done[1].startswith("services ") and PLANNED % ('"db": "db-2"' if check else "") in done[1]
     assert done[2:] == expected

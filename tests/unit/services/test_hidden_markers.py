@@ -40,7 +40,7 @@ NO_FREE_TEXTS = ("team", "stop_signal", "cap_add", "cap_drop", "working_dir", "l
 
 @pytest.fixture(autouse=True)
 def plans_leave_a_module(monkeypatch):
-    """The simulated playbooks plan without the module `_deploy`, so add its end."""
+    """The simulated playbooks plan without the module `_phases`, so add its end."""
     plan = week.plan_modules
     monkeypatch.setattr(week, "plan_modules", lambda entries: censored({"plans": plan(entries)})["plans"])
 

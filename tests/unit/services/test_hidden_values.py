@@ -119,7 +119,7 @@ def test_a_deploy_gets_only_the_secrets_of_its_modules():
     action = SimpleNamespace(_execute_module=lambda _name, options: {"is_sent": options["_context"]["_sensitive"] == [NEW]})
     options = {"modules": [{"name": "services", "options": {"services": [{"name": "web", "args": [NEW]}]}}]}
     with with_known_secrets(action, {}, is_for_user=False):
-        assert action._execute_module("meshwork.swarm._deploy", options) == {"is_sent": True}
+        assert action._execute_module("meshwork.swarm._phases", options) == {"is_sent": True}
 
 
 def test_a_user_name_in_the_vault_leaves_the_plan_readable(deploy):

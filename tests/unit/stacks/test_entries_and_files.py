@@ -8,7 +8,8 @@ from dataclasses import replace
 
 import pytest
 import yaml
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import deploy_module, plan_entries
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import site_module
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.read_plans import plan_entries
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.source import short_path
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.contradictions import (
     entries_against_stacks,
@@ -54,7 +55,7 @@ class Project:
 
     def faults(self, *entries):
         plans = [{"name": str(index), "module": "services", "options": options} for index, options in enumerate(self.phases(*entries))]
-        planned = plan_entries(plans, deploy_module, self.engine).values()
+        planned = plan_entries(plans, site_module, self.engine).values()
         assert [problem for plan in planned for problem in plan["problems"]] == []
         return [fault for plan in planned for fault in plan["faults"]]
 

@@ -26,7 +26,7 @@ def request(folder: Path, service: dict[str, Any] | None) -> HostPlans:
     file.write_text(yaml.safe_dump({"services": {"web": service}}))
     stacks = [{"name": "shop", "files": [str(file)], "prune": True}] if service else []
     manager = {**INVENTORY, "swarm_stacks": stacks, "live_manager_info": {**report(1, "manager"), "addresses": ADDRESSES}}
-    return requested_plans(run_of({"m1": manager}, planning=True, tags=["stacks"]))
+    return requested_plans(run_of({"m1": manager}, planning=True, check_mode=True, tags=["stacks"]))
 
 
 def test_stacks_can_use_what_the_inventory_creates(tmp_path: Path) -> None:

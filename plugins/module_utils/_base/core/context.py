@@ -123,7 +123,7 @@ class HostContext(Context):
     role: Values | None = None  # the variables of the role engine
     installed: str | None = None  # "done" or "up_to_date"
     needs: Values | None = None  # what Docker awaits at boot
-    reloads_later: bool = False  # the end of the batch makes systemd read what only the next start of Docker needs
+    reloads_later: bool = False  # the end of the module `_phases` makes systemd read what only the next start of Docker needs
 
 
 @dataclass(frozen=True)

@@ -165,7 +165,7 @@ class Plan(Generic[State]):
 
 
 def planned(steps: Sequence[tuple[str, str]]) -> dict[str, Any]:
-    """Return a plan of (action, description) steps, as the module host_plan does."""
+    """Return a plan of (action, description) steps, as the plan of a host has it."""
     shown = [{"action": action, "description": description} for action, description in steps]
     return {"steps": shown, "problems": [], "warnings": [], "pending": [], "results": {}, "diff": []}
 

@@ -32,7 +32,7 @@ from .stack import IMAGE_LABEL
 from .table import Document, Json
 from .wording import describe_change
 
-MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "_host_plan", "_deploy")
+MODULES = ("services", "containers", "networks", "volumes", "secrets", "configs", "nodes", "_host_plan")
 """These show the texts of users. The others return the state of a host, on which later tasks act."""
 FOR_LATER_TASKS = frozenset(
     {
@@ -48,7 +48,6 @@ FOR_LATER_TASKS = frozenset(
             "_unmounted",
             "_has_files",
             "_test",
-            "_tested",
             "_move",
         ),
     }
@@ -90,8 +89,6 @@ def _part(name: str, value: Any, is_shown: bool, is_report: bool) -> Any:
         return entries if is_report else [_with_hidden_routes(entry) for entry in entries]
     if name in WITH_LABELS and isinstance(value, list):
         return [_with_hidden_labels(entry) for entry in value] if is_shown else value
-    if name == "outcomes":
-        return [censored(outcome) for outcome in value]
     if name == "plans":
         return {phase: censored(plan) for phase, plan in value.items()}
     if name in ("_planned", "progress"):

@@ -31,7 +31,7 @@ RUNS = "runs:"
 """The same for a rollback that is an update for Docker."""
 ACTION = "update_config.failure_action"
 ROLLBACK_ALL = "rollback_all"
-"""The module rolls back the service that has failed. Its action plugin then rolls back the others."""
+"""The module rolls back the service that has failed. `ModuleRuns.run_release` on the controller then rolls back the others."""
 ROLLBACKS = ("rollback", ROLLBACK_ALL)
 POLICIES = ["fail", "pause", *ROLLBACKS]
 WaysBack = Mapping[str, Optional[Document]]

@@ -92,6 +92,11 @@ def limited_ports(published: Iterable[Document] | None) -> list[int]:
     return [port for limit in limits if "peers" not in limit["sources"] for port in port_range(limit["port"])]
 
 
+def is_whole_site(run: Run) -> bool:
+    """Return whether the release is that of `site`, which also answers for what it has not changed."""
+    return not run.selection and not is_role_release(run)
+
+
 def first_request(run: Run, ports: bool) -> CheckRequest:
     """Return the request that compares nothing."""
     request = whole_request(run, ports)
@@ -146,13 +151,13 @@ def sends_checks(run: Run) -> bool:
 
 def answers_for_all(run: Run) -> bool:
     """Return whether all work is done at the end of this release. Else a check can need what a tag has left out, or a later play."""
-    is_last = not (run.selection or is_role_release(run) or prune_follows(run))
+    is_last = is_whole_site(run) and not prune_follows(run)
     return is_last and run.changes_swarm and run.selects("services") and run.selects("stacks")
 
 
 def old_failures(run: Run) -> set[str]:
     """Return the unchanged services that have failed their wait. That is their fault, so nothing waits for their ports and checks."""
-    files = run.result(SITE_PLAN).get("_includes", ()) if run.in_site else ()
+    files = run.plan.get("_includes", ())
     failed = set()
     for role, result in (("services", SERVICES_AWAITED), ("stacks", STACKS_AWAITED)):
         if {"role": role, "tasks": "await"} in files:
@@ -171,7 +176,7 @@ def _services_of_release(run: Run) -> list[str]:
         return role_services(run)
     if run.selection:
         # a restart and a rollback are for an incident
-        return [] if "action" in run.selection else list(defined_stacks(run))
+        return [] if run.own.from_swarm else list(defined_stacks(run))
     if not run.changes_swarm:
         return []
     variables = settings(run)
@@ -195,7 +200,7 @@ def switch_options(run: Run) -> Json:
 def comparing_request(run: Run, note: CheckResults, removes_nodes: bool) -> CheckRequest:
     """Return the request that waits until nothing is worse than in the note."""
     timeout = settings(run).value("swarm_compare_timeout")
-    changes_nodes = run.in_site and "nodes" in run.result(SITE_PLAN).get("roles", ())
+    changes_nodes = "nodes" in run.plan.get("roles", ())
     return replace(
         first_request(run, ports=True),
         before=note,

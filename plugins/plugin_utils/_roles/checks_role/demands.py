@@ -24,7 +24,7 @@ def _own_services(run: Run, note: CheckResults, release: Release) -> Mapping[str
     """Return the stack of each service for which the run answers: those of a deploy or a release, or the one with restored data."""
     if restored := switch_options(run).get("restored"):
         return {restored: (note.stacks or {}).get(restored, "")}
-    if run.selection:
+    if not run.own.is_whole:
         return defined_stacks(run)
     released = {*release.created, *release.updated, *release.resumed}
     return {name: stack for name, stack in defined_stacks(run).items() if name in released} if released else {}
@@ -37,7 +37,7 @@ def _own_checks(run: Run, note: CheckResults, release: Release) -> set[str]:
         return set()
     urls = url_checks(run)
     own = {answer.name for answer in with_owners(note.answers, urls, stacks) if answer.service in stacks}
-    if run.in_site and not run.selection and not switch_options(run):
+    if run.plan and run.own.is_whole and not switch_options(run):
         own.update(name for name, check in urls.items() if not check.owner)
     if urls and note.stopped:
         # A URL can need a service that an operation has stopped, such as the client of a database during its restore.

@@ -22,7 +22,7 @@ BASELINE = "baseline"
 
 
 def baseline_option(run: Run) -> BaselineRequest | None:
-    """Return the option `baseline` of the module `_deploy`; None if the run takes none."""
+    """Return the option `baseline` of the plan; None if the run takes none."""
     if not rules.compares(run) or rules.settings(run).problems_of(*rules.VARIABLES):
         return None
     return {"request": asdict(rules.whole_request(run, ports=True)), "without_steps": rules.sends_checks(run)}

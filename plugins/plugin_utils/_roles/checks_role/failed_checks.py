@@ -24,16 +24,16 @@ STACKS = {"role": "stacks", "tasks": "stacks"}
 
 def with_unchecked(run: Run, result: Json) -> Json:
     """Add the updated services that stay after a failed task. The run does not reach its comparison, which would check them."""
-    if not result.get("failed") or not run.in_site:
+    if not result.get("failed") or not run.plan:
         return result
-    if run.result(SITE_PHASE)["role"] == "services" and STACKS in run.result(SITE_PLAN)["_includes"]:
+    if run.result(SITE_PHASE)["role"] == "services" and STACKS in run.plan["_includes"]:
         names = ", ".join(stack.name for stack in settings(run).stacks)
         result = {**result, "msg": f"{result.get('msg')}\nThe run has not reached the services of these stacks: {names}."}
     if not compares(run):
         return result
     release = Release()
     release.add(read_release(result))
-    if run.result(SITE_PHASE)["role"] == "stacks" and SERVICES in run.result(SITE_PLAN)["_includes"]:
+    if run.result(SITE_PHASE)["role"] == "stacks" and SERVICES in run.plan["_includes"]:
         release.add(release_of_files(run, [SERVICES]))
     staying = set(release.updated).difference(release.returned, release.failed)
     return {**result, "_unchecked": sorted(staying)} if staying else result
@@ -50,7 +50,7 @@ def compared_services(run: Run, note: CheckResults) -> list[str] | None:
     if note.fingerprints:
         return unchecked_services(run) or None
     # The swarm had no service, or no manager answered. Then any other service can have been broken before.
-    return release_of(run).created if run.in_site else []
+    return release_of(run).created if run.plan else []
 
 
 def released_services(run: Run) -> list[str]:

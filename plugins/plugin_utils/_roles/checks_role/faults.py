@@ -10,17 +10,20 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._services.http_checks.answers import BLOCKED, FAILED, STOPPED, UNSENT, Answer, describe
 from ....module_utils._services.http_checks.check_results import CheckResults
 from ..._model.run import Run
-from .answers import answers_for_all, checked_services, defined_services, defined_stacks, is_role_release, untested, url_checks
+from .answers import (
+    answers_for_all,
+    checked_services,
+    defined_services,
+    defined_stacks,
+    is_whole_site,
+    untested,
+    url_checks,
+)
 
 REPEAT_SECONDS = 10
 """A check that failed before the run gets no longer than this, since the run has not changed its service."""
 LATER_PLAY = "If a later play of this run deploys it, end the last play with the role prune, and set `swarm_prune_follows: true`."
 NOT_SENT = "The run has not sent the checks, because no manager could send them before its changes. Run again when a manager answers."
-
-
-def is_whole_site(run: Run) -> bool:
-    """Return whether the release is that of `site`, which also answers for what it has not changed."""
-    return not run.selection and not is_role_release(run)
 
 
 def judged_checks(run: Run, note: CheckResults, answers: Sequence[Answer]) -> list[Answer]:
@@ -48,7 +51,7 @@ def check_faults(run: Run, note: CheckResults, answers: Sequence[Answer]) -> lis
     failed = [answer for answer in faulty if answer.state == FAILED]
     unsent = describe(answer for answer in faulty if answer.state != FAILED)
     faults = [f"{line}. Correct the service or its check. The playbook doctor finds the cause." for line in describe(failed)]
-    if run.in_site and not {answer.service for answer in failed} <= {"", *defined_stacks(run)}:
+    if run.plan and not {answer.service for answer in failed} <= {"", *defined_stacks(run)}:
         faults[-1] += f" {LATER_PLAY}"
     faults += [f"{line}. If the port has a limit, add `peers` to its sources. Otherwise, check another port, or a URL." for line in unsent]
     stopped = _stopped_by_others(run, note, judged_checks(run, note, answers)) if is_whole_site(run) else []

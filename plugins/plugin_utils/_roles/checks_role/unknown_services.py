@@ -39,8 +39,7 @@ class Unknown(NamedTuple):
 
 def check_problems(run: Run) -> list[str]:
     """Return the checks that a deploy or `validate` refuses, since they surely mean a service or a stack of the inventory."""
-    # a restart and a rollback have an action
-    if "action" in run.selection or prune_follows(run) or not settings(run).value("swarm_checks"):
+    if run.own.from_swarm or prune_follows(run) or not settings(run).value("swarm_checks"):
         return []
     existing = _stacks_by_service(run.info["services"]) if "services" in run.info else None
     return [unknown.message for unknown in _unknown_checks(run, existing)]
@@ -50,7 +49,7 @@ def site_messages(run: Run, plans: Iterable[Document]) -> Json:
     """Return the `faults` or the `warnings` of `site`, for the swarm as the `plans` of its manager will leave it."""
     run = replace(run, host=run.hosts.manager or run.host)
     is_new = bool(run.info.get("membership")) and not (run.live_manager or run.info.get("_assumed"))
-    if run.selection or run.host not in run.active or not ("services" in run.info or is_new):
+    if not run.own.is_whole or run.host not in run.active or not ("services" in run.info or is_new):
         return {}
     removed = {step.get("item") for plan in plans for step in plan["steps"] if step["action"] == "remove"}
     listed = _stacks_by_service(run.info.get("services") or ())
@@ -129,7 +128,7 @@ def _unknown_checks(run: Run, in_swarm: Mapping[str, str] | None) -> list[Unknow
         for name in sorted(unknown):
             meant = full_names.get(name) or (similar_name(name, known, 0.65) if knows_swarm else "")
             # another play can have deployed it, and a mistake in the check of another stack stops no deploy
-            if meant or (knows_swarm and (not run.selection or name.partition("_")[0] in own.values())):
+            if meant or (knows_swarm and (run.own.is_whole or name.partition("_")[0] in own.values())):
                 fix = f"Write `{kind}: {meant}`, or" if meant else f"Add the {kind} to the inventory, or"
                 fix += f" remove the check until the {kind} exists."
                 found.append(Unknown(kind, name, f"swarm_checks: there is no {kind} {name}, so its check is never sent. {fix}"))

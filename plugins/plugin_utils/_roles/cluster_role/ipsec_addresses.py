@@ -47,7 +47,7 @@ def encryption_problems(run: Run) -> list[str]:
     """Return the nodes on which a new encrypted network would be dead. A drained node has no task that needs it."""
     if not run.hosts.newly_encrypted:
         return []
-    repairs = run.planning and not run.selection and run.selects("cluster")
+    repairs = run.pending("cluster")
     drained = {node["id"] for node in run.info_of(run.hosts.manager).get("nodes", ()) if node["availability"] == "drain"}
     problems = []
     for name, found in wrong_ipsec_addresses(run).items():

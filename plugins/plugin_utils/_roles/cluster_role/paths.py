@@ -77,13 +77,13 @@ def _opened_later(run: Run, host: str) -> bool:
         return False
     if run.own_play:
         return run.check_mode and bool(run.site[host].result(FIREWALL_RESULT))
-    return STEPS not in run.own.raw and run.selects("firewall") and not run.selection
+    return STEPS not in run.own.raw and run.selects("firewall")
 
 
 def _steps(run: Run) -> Sequence[str]:
     if STEPS in run.own.raw:
         return list(run.variable(STEPS))
-    of_tags = [step for step, tag in ((JOIN, "cluster"), (PROMOTION, "nodes")) if run.selects(tag) and not run.selection]
+    of_tags = [step for step, tag in ((JOIN, "cluster"), (PROMOTION, "nodes")) if run.selects(tag)]
     return [*of_tags, ENCRYPTION]
 
 
@@ -191,7 +191,7 @@ def _fix(run: Run, paths: Sequence[Path]) -> str:
 
 
 def _has_run_firewall(run: Run, host: str) -> bool:
-    is_in_plan = not run.own_play and run.selects("firewall") and host in run.active and not run.selection
+    is_in_plan = not run.own_play and run.selects("firewall") and host in run.active
     return is_in_plan or bool(run.site[host].result(FIREWALL_RESULT))
 
 

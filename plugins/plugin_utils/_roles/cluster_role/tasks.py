@@ -24,7 +24,6 @@ from ..._results.hosts import CLUSTER_PROCESS, CLUSTER_RESULT, CLUSTER_STATES, H
 from ..engine_role.joining_engines import engine_messages
 from ..host_role.bridges import bridge_option, bridge_warnings
 from ..host_role.tasks import configure_gwbridge
-from ..ingress_role.tasks import ingress_options
 from .ipsec_addresses import REASON as IPSEC_ADDRESS
 from .ipsec_addresses import awaits_restart, ipsec_messages
 from .member_addresses import foreign_addresses, member_messages
@@ -156,28 +155,17 @@ def unlock_manager(run: Run) -> Json | None:
 
 
 def after_swarm(run: Run, result: Json) -> Json:
-    """Add the next tasks of the role cluster.
-
-    A node that joins while the ingress network is recreated may not get it until Docker restarts there. So a new swarm gets it first.
-    In `site`, that and the tokens share the module run of the swarm.
-    """
+    """Add the next tasks of the role cluster."""
     joining = joining_hosts(run)
-    created = any(step["action"] == "init" for step in result.get("steps", ())) and not run.check_mode
-    tasks = []
-    if created and ingress_options(run) and not run.in_site:
-        tasks.append("ingress.yml")
     old_nodes = [{"id": node, "name": host, "role": "worker"} for node, host in demoted_nodes(run).items()]
+    tasks = []
     if old_nodes:
         tasks.append("old_managers.yml")
-    if joining and not run.in_site:
-        tasks.append("tokens.yml")
     if "manager" in joining.values():
         tasks.append("join_managers.yml")
-    if joining and not run.in_site:
+    if joining:
         tasks.append("join.yml")
-    if joining and run.in_site:
-        tasks.append("join_and_read.yml")
-    elif not run.check_mode and (joining or old_nodes or result.get("changed")):
+    elif not run.check_mode and (old_nodes or result.get("changed")):
         tasks.append("changed.yml")
     elif list_node_repairs(run)["tasks"]:
         tasks.append("repair.yml")
@@ -290,7 +278,7 @@ def isolated_manager(run: Run) -> list[str]:
     name = run.hosts.manager
     report = run.info_of(name or run.host)
     membership, peers = report.get("membership") or {}, (report.get("overlays") or {}).get("peers")
-    if not name or run.selection or not peers or len(membership.get("managers") or ()) != 1:
+    if not name or not run.own.is_whole or not peers or len(membership.get("managers") or ()) != 1:
         return []
     if set(peers) - {membership["node_addr"], membership.get("data_path_addr")}:
         return []

@@ -26,7 +26,7 @@ def container_databases(run: Run, services: Sequence[Json]) -> Json:
 def _places(run: Run, host: str) -> dict[str, str]:
     """Return where each container of a host has its database when the services start. Only `site` changes the containers before."""
     places = dict(run.info_of(host).get("_databases", {}))
-    changes_containers = run.with_plan and not run.selection and run.selects("containers") and host in run.active
+    changes_containers = run.applies("containers") and host in run.active
     for entry in run.site[host].containers_list if changes_containers else ():
         if entry.get("state") in ("absent", "stopped"):
             places.pop(entry["name"], None)

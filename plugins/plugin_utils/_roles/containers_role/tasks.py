@@ -13,7 +13,6 @@ from ....module_utils._networks.definitions.traits import planned_traits
 from ..._inventory.variables import locate
 from ..._model.run import Run
 from ..._model.tasks import module_task
-from ..._results.common import SITE_PLAN
 from ..._runtime.output import remember, take
 from ..attachments_role.tasks import usable_networks
 from ..earlier_roles import with_planned
@@ -84,7 +83,7 @@ def _options(run: Run, late: bool) -> Json | None:
 
 def _starts_more(run: Run) -> bool:
     """Return whether the run starts objects for which a container can wait. Otherwise, a later test would only delay a rollback."""
-    files = run.result(SITE_PLAN).get("_includes", ()) if run.in_site and not run.planning else ()
+    files = run.plan.get("_includes", ())
     return any(file["role"] in ("services", "stacks") or file["tasks"] == "after_stacks" for file in files)
 
 
@@ -102,7 +101,7 @@ def _options_for(run: Run, entries: list[Json], context: Json, late: bool) -> Js
         options["_requires_answer"] = True
     if own.value("swarm_compare") is not False:
         options["_compares"] = True
-    if run.check_mode or run.planning:
+    if run.check_mode:
         local = [{"driver": "bridge", **network} for network in present(requested_local(own))]
         options["_network_traits"] = planned_traits([*(swarm_networks(manager) if late else present(manager.networks_list)), *local])
     return with_planned(run, "containers", {**options, **usable_networks(run), **own.options("containers", "wait_timeout")})

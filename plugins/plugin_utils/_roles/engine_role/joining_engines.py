@@ -50,7 +50,7 @@ def after_engine(run: Run, result: Json) -> Json:
 
 def _engine_results(run: Run, host: str) -> Mapping[str, Any]:
     results = run.site[host].result(ENGINE_CONFIG)
-    if run.planning:
+    if run.pending("engine"):
         plans = run.site[host].result(SITE_HOST_PLAN).get("plans", {})
         results = plans.get("engine", {}).get("results", {})
     return results
@@ -78,7 +78,7 @@ def newer_engine_messages(run: Run, state: str) -> tuple[list[str], list[str]]:
     manager = run.hosts.manager or run.host
     swarm = run.info_of(manager)
     # the plan of the services knows only the current versions
-    deploys = run.planning and run.changes_swarm and run.selects("services") and run.selects("stacks")
+    deploys = run.changes_swarm and run.pending("services") and run.pending("stacks")
     added = new_ports(run.site[manager], swarm) if deploys else []
     ports = [f"{port.published}/{port.protocol}" for port in added if port.mode == "ingress"]
     return judge_engines(engines, swarm, bool(run.own.value("engine_allow_incompatible")), ports)

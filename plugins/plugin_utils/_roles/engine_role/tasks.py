@@ -54,13 +54,12 @@ def find_waiting_engines(run: Run) -> Json:
     return {"any": any(host["reason"] or host.get("saved_availability") for host in engine_hosts(run))}
 
 
-def _after_engine(run: Run, result: Json) -> Json:
-    """Also add the fault for the keys that the role may not remove. In `site`, the plan has it."""
-    left = () if run.in_site else result.get("_left_keys", ())
-    return with_kept(run.own, after_engine(run, result), [f"daemon.json key {key}" for key in left])
+def _with_kept_keys(run: Run, result: Json) -> Json:
+    """Add the fault for the keys that the role may not remove."""
+    return with_kept(run.own, result, [f"daemon.json key {key}" for key in result.get("_left_keys", ())])
 
 
-@module_task(after=_after_engine)
+@module_task(without_plan=_with_kept_keys, after=after_engine)
 def configure_engine(run: Run) -> Json:
     """Return the options of daemon_config. The module decides on the host what it lacks."""
     role = run.own.options("engine", *VARIABLES)
@@ -70,10 +69,13 @@ def configure_engine(run: Run) -> Json:
     # `run.check_mode` is also true for the plan of a real run
     if run.own.raw.get("ansible_check_mode") and run.own.value("engine_users") and run.has_own_plays():
         role["_users_can_follow"] = True
-    if run.with_plan and run.selects("host"):
+    if run.applies("host"):
         # each host that `site` has configured has this file
         role["_first_file"] = SYSCTL_FILE
     options = {"settings": run.own.engine_daemon, "swarm": run.own.engine_swarm, "_role": role, "_needs": start_needs(run)}
+    # an approved plan covers all options of this module, and must not depend on a timeout
+    if not run.pending("engine"):
+        options.update(run.own.options("engine", "wait_timeout"))
     if run.info.get("membership", {}).get("state") != "active":
         options[OPTION] = bridge_option(run)
         role["_swarm"] = swarm_engines(run)
@@ -155,7 +157,7 @@ def _bind_sources(run: Run) -> list[str]:
     Placement does not count, since the labels and roles of nodes can change without a run.
     """
     # the comparison of all hosts looks for mounts only before the plan
-    services = mounting_services(run.site[run.hosts.manager or run.host]) if run.hosts.mounts or not run.planning else []
+    services = mounting_services(run.site[run.hosts.manager or run.host]) if run.hosts.mounts or not run.pending("engine") else []
     users = [*services, *present(run.own.containers_list)]
     entries = [{"name": "", "mounts": user["mounts"]} for user in users if user.get("mounts")]
     mounts = [mount for user in parse_users(entries) for mount in user.values.get("mounts") or ()]

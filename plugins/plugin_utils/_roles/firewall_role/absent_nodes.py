@@ -75,13 +75,6 @@ def opening_on(run: Run, name: str, nodes: Sequence[Document], services: Sequenc
     return [port for port in ports if port.mode != "host" or f"{port.published}/{port.protocol}" not in elsewhere]
 
 
-def lost_hosts(run: Run) -> list[str]:
-    """Return the hosts of the play that are unreachable or have failed. A deploy ends those that it does not need."""
-    if run.selection:
-        return []
-    return [name for name in run.targeted if name not in run.active]
-
-
 def absent_problem(names: Collection[str], subjects: Sequence[str], reason: str, fix: str = "") -> str:
     """Return the refusal of new ports whose limits these nodes can lack."""
     nodes = list_names(sorted(names))

@@ -24,7 +24,7 @@ def client_warnings(run: Run, hosts: Sequence[str]) -> list[str]:
     ingress = _planned(run, manager, "ingress", "ingress_network")
     ingress = ingress or run.info_of(manager).get("overlays", {}).get("_ingress_subnets", [])
     on_ingress = _ports_on_ingress(run, manager)
-    if run.selection:
+    if not run.own.is_whole:
         deployed = list(requested_ports(run.site[manager]).values())
         limited = {host: limits_for(limits, deployed) for host, limits in limited.items()}
     found: dict[HiddenClients, list[str]] = {}
@@ -36,8 +36,7 @@ def client_warnings(run: Run, hosts: Sequence[str]) -> list[str]:
 
 
 def _planned(run: Run, host: str, role: str, variable: str) -> list[str]:
-    is_applied = run.planning and not run.selection and run.selects(role)
-    return requested_subnets(run.site[host], variable) if is_applied else []
+    return requested_subnets(run.site[host], variable) if run.pending(role) else []
 
 
 def _gwbridge(run: Run, host: str) -> list[str]:
@@ -54,7 +53,7 @@ def _ports_on_ingress(run: Run, manager: str) -> set[tuple[int, str]]:
         modes = [info["_published"].get(f"{number}/{protocol}") for number, protocol in keys]
         uses_mesh.update(dict.fromkeys(keys, "ingress" in modes))
     # for the role firewall alone, the templates of the services can still be undefined
-    services = [*own.services_list, *own.stack_services] if run.planning else []
+    services = [*own.services_list, *own.stack_services] if run.pending("firewall", "services", "stacks") else []
     for service in services:
         ports = ports_of([service]).values()
         in_mesh = any(port.mode == "ingress" for port in ports)

@@ -22,9 +22,7 @@ from .missed_ports import listed_containers, listed_services
 
 def leaving_ports(run: Run, manager: str) -> list[Json]:
     """Return the ports of the swarm that keep their limits: the entry of their service does not have them, or was not read."""
-    if not manager or run.selection or not run.site[manager].source("firewall_published"):
-        return []
-    if run.own_play and "firewall" not in run.roles:
+    if not manager or not run.site[manager].source("firewall_published"):
         return []
     report = run.info_of(manager)
     published = report.get("_published", {})

@@ -15,11 +15,11 @@ from ....module_utils._firewall.rules.model import Published, parse_published
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.tasks import decision
-from ..._results.common import FIREWALL_LIMITS, HOST_BATCH
+from ..._results.common import FIREWALL_LIMITS, PHASES_OF_HOST
 from ..._results.hosts import FIREWALL_RESULT
 from ..entries import present
 from ..services_role.ports import ports_of
-from .absent_nodes import Nodes, absent_problem, lost_hosts, nodes_of
+from .absent_nodes import Nodes, absent_problem, nodes_of
 from .limits import RUN_THE_ROLE, WAY_AROUND, NeededLimits, deploys_services, limit_mistakes, misplaced_limits, new_limits
 from .missed_ports import Verdict, judge_ports
 
@@ -60,7 +60,7 @@ def judge_limits(run: Run) -> Json:
     problems = _messages(found.problems, f"First run {RUN_THE_ROLE}. {WAY_AROUND}")
     mistakes = [text for request in run.hosts.limits for text in limit_mistakes(run.site[request["host"]])]
     # the plan has judged the entries, and the hosts can have changed since
-    missed = Verdict([], []) if run.in_site else judge_ports(run, run.hosts.manager)
+    missed = Verdict([], []) if run.plan else judge_ports(run, run.hosts.manager)
     return {
         "requests": found.requests,
         "steps": [f"{text} on {list_names(sorted(hosts))}" for text, hosts in found.steps.items()],
@@ -77,15 +77,14 @@ def _limits_of(request: NeededLimits) -> dict[str, Published]:
 def _of_existing_port(found: _Findings, run: Run, left_open: Collection[str]) -> dict[str, list[str]]:
     """Return where the message about a port belongs that the run does not open. A restart or a rollback must pass in an incident."""
     found.left_open.update(left_open)
-    return found.faults if left_open and "action" not in run.selection else found.warnings
+    return found.faults if left_open and not run.own.from_swarm else found.warnings
 
 
 def _judge_read(found: _Findings, run: Run, answer: Document, nodes: Nodes, lacked_by_others: Collection[str]) -> None:
     request: NeededLimits = answer["firewall_request"]
     host, lacks, limits = request["host"], answer["_lacks"], _limits_of(request)
     obstacle = answer.get("_error")
-    may_change = run.own_play.allows(host) if run.own_play else host in run.targeted
-    if lacks and not may_change:
+    if lacks and not run.may_change(host):
         obstacle = "--limit excludes the host"
     if obstacle:
         # an error can have ended the module before it compared the rules
@@ -138,14 +137,14 @@ def _judge_unlisted(found: _Findings, run: Run, nodes: Nodes) -> None:
 
 def failed_node_problems(run: Run) -> list[str]:
     """Return a problem for each node that has failed in `site` before it got the limit of a new port. Ansible continues without it."""
-    if not run.in_site or "firewall" in run.skipped_tags:
+    if not run.plan or "firewall" in run.skipped_tags:
         return []
     # the plan has judged these hosts, and a failure to set their limits ends the run
     judged = [answer["firewall_request"]["host"] for answer in run.result(FIREWALL_LIMITS).get("results", ())]
     problems = []
     for host, report in _failed_members(run).items():
-        # a batch that fails registers no results of its parts
-        applied = {} if run.site[host].result(HOST_BATCH).get("failed") else run.site[host].result(FIREWALL_RESULT)
+        # a list of phases that fails registers none of their results
+        applied = {} if run.site[host].result(PHASES_OF_HOST).get("failed") else run.site[host].result(FIREWALL_RESULT)
         has_rules = "rules" in applied and not applied.get("failed") and not applied.get("left")
         if host in judged or has_rules:
             continue
@@ -158,7 +157,7 @@ def failed_node_problems(run: Run) -> list[str]:
 
 def _failed_members(run: Run) -> dict[str, Document]:
     """Return the last report of each node that has left the run."""
-    failed = lost_hosts(run)
+    failed = run.lost_hosts
     if not failed:
         return {}
     members = nodes_of(run, run.info_of(run.hosts.manager)).members

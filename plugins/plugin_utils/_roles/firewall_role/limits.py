@@ -79,15 +79,14 @@ def inherited_limits(run: Run, manager: str, host: str) -> list[Published]:
     return cut_to(without(parse_published(report.get("_limits") or ()), listed), list(swarm_ports(report).values()))
 
 
-def is_deploying_role(run: Run) -> bool:
-    return not run.selection and ("services" in run.roles or "stacks" in run.roles)
+def can_apply(run: Run, *roles: str) -> bool:
+    """Return whether the run can have one of these roles. Without a plan, the tags decide, so that no limit is overlooked."""
+    return run.applies(*roles) if run.own_play else any(map(run.selects, roles))
 
 
 def deploys_services(run: Run) -> bool:
     """Return whether this run or role deploys services or stacks."""
-    if run.own_play:
-        return is_deploying_role(run)
-    return bool(run.selection) or run.selects("services") or run.selects("stacks")
+    return can_apply(run, "services", "stacks")
 
 
 def misplaced_limits(run: Run, manager: str) -> list[str]:

@@ -20,7 +20,7 @@ from ..._model.variables import Variables
 from ..entries import present
 from ..services_role.ports import container_ports, listening_ports, ports_of, requested_services, swarm_ports
 from .daemon_address import unbound_ports
-from .limits import deploys_services, limit_mistakes, limits_for, requested_limits
+from .limits import can_apply, deploys_services, limit_mistakes, limits_for, requested_limits
 
 PORT_KEYS = ("name", "state", "publish")
 SSH = Published("tcp", 22, {})
@@ -61,7 +61,7 @@ def listed_containers(own: Variables) -> list[Json]:
 def judge_ports(run: Run, manager: str) -> Verdict:
     """Return what the limits miss among the ports of this run. A restart or a rollback applies no entry."""
     found = Verdict([], [])
-    if "action" in run.selection or "firewall" in run.skipped_tags:
+    if run.own.from_swarm or "firewall" in run.skipped_tags:
         return found
     manager = manager or run.host
     if deploys_services(run) and run.changes_swarm:
@@ -69,7 +69,7 @@ def judge_ports(run: Run, manager: str) -> Verdict:
     limited = [host for host in run.active if run.site[host].source("firewall_published") or run.info_of(host).get("_limits")]
     if not (limited or run.info_of(manager).get("_limits")):
         return found
-    sets_limits = _applies(run, "firewall")
+    sets_limits = can_apply(run, "firewall")
     services: Sequence[Json] = []
     if deploys_services(run) and run.changes_swarm:
         services = requested_services(run.site[manager])
@@ -79,7 +79,7 @@ def judge_ports(run: Run, manager: str) -> Verdict:
         found.problems.extend(moved_services(run.site[manager], run.info_of(manager), services))
     _judge_mesh(found, run, manager, services)
     for host in limited:
-        containers = listed_containers(run.site[host]) if sets_limits or _applies(run, "containers") else []
+        containers = listed_containers(run.site[host]) if sets_limits or can_apply(run, "containers") else []
         _judge_host(found, run, manager, host, Scope(services, containers, sets_limits))
     return Verdict(*(list(dict.fromkeys(texts)) for texts in found))
 
@@ -122,13 +122,9 @@ def all_ports(service: Json) -> Sequence[Port]:
         return ()
 
 
-def _applies(run: Run, role: str) -> bool:
-    return run.own_play.role == role if run.own_play else not run.selection and run.selects(role)
-
-
 def _judge_host(found: Verdict, run: Run, manager: str, host: str, scope: Scope) -> None:
     report = run.info_of(host)
-    if _applies(run, "containers"):
+    if can_apply(run, "containers"):
         found.problems.extend(moved_containers(run.site[host], report, scope.containers))
     ports = {**ports_of(scope.services), **container_ports(scope.containers)}
     existing = {*run.info_of(manager).get("_published", ()), *(listening_ports(report) if report.get("_listeners") else ())}

@@ -118,7 +118,7 @@ def plan_limits(run: Run, plans: Mapping[str, dict[str, Json]]) -> Json:
     if _creates_services(of_manager):
         found["warnings"] += closed_port_warnings(run, results)
     # the entries of a rollback are those of an earlier release, so only its plan has their ports
-    for move in _moves(of_manager) if "action" in run.selection else ():
+    for move in _moves(of_manager) if run.own.from_swarm else ():
         if move.opened:
             found["problems"] += [*_unlimited(run, move), *_open_on_return(run, move)]
     return found

@@ -14,12 +14,11 @@ from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._results.hosts import FIREWALL_RESULT
 from ..services_role.ports import container_ports, listening_ports, ports_of, requested_ports, requested_services, swarm_ports
-from .absent_nodes import lost_hosts, nodes_of, opening_on
+from .absent_nodes import nodes_of, opening_on
 from .limits import (
     NeededLimits,
     cut_to,
     inherited_limits,
-    is_deploying_role,
     limit_mistakes,
     limits_for,
     misplaced_limits,
@@ -33,6 +32,10 @@ class Need(NamedTuple):
 
     ports: Sequence[Port] = ()
     new: Sequence[Port] = ()
+
+
+def is_deploying_role(run: Run) -> bool:
+    return not run.selection and ("services" in run.roles or "stacks" in run.roles)
 
 
 def _hosts_without_role(run: Run, manager: str) -> list[str]:
@@ -84,7 +87,7 @@ def _needs_of_services(run: Run, manager: str) -> dict[str, Need]:
 def _needs_of_excluded(run: Run, manager: str) -> dict[str, Need]:
     """Return the needs of the nodes that `--limit` excludes from `site`. The rules of the manager say nothing about theirs."""
     excluded = [host for host in run.names if host not in run.targeted]
-    if not (manager and excluded) or run.own_play or run.selection or not run.selects("firewall"):
+    if not (manager and excluded) or run.own_play or not run.selects("firewall"):
         return {}
     nodes = nodes_of(run, run.info_of(manager))
     ports = list(swarm_ports(run.info_of(manager)).values())
@@ -93,7 +96,7 @@ def _needs_of_excluded(run: Run, manager: str) -> dict[str, Need]:
 
 def _hosts_of_role(run: Run, role: str) -> list[str]:
     """Return the hosts on which this role runs, unless `site` runs the role firewall first."""
-    if run.selection or "firewall" in run.skipped_tags:
+    if "firewall" in run.skipped_tags:
         return []
     in_site = run.selects(role) and not run.selects("firewall")
     runs_alone = run.own_play.role == role if run.own_play else in_site
@@ -128,7 +131,7 @@ def _needs_of_new_nodes(run: Run, manager: str) -> dict[str, Need]:
 
 def _absent_members(run: Run, manager: str) -> set[str]:
     nodes = nodes_of(run, run.info_of(manager))
-    return {*nodes.down, *(host for host in lost_hosts(run) if host in nodes.members)}
+    return {*nodes.down, *(host for host in run.lost_hosts if host in nodes.members)}
 
 
 def limit_requests(run: Run, manager: str, deploys: bool) -> list[NeededLimits]:

@@ -8,7 +8,7 @@ from ....module_utils._base.core.wording import list_names
 from ....module_utils._firewall.rules.model import parse_published
 from ..._model.run import Run
 from ..._results.common import FIREWALL_LIMITS, SITE_HOST_PLAN
-from .absent_nodes import lost_hosts, nodes_of
+from .absent_nodes import nodes_of
 from .limits import deploys_services, new_limits
 
 
@@ -52,7 +52,7 @@ def missed_lines(missed: dict[str, list[str]]) -> list[str]:
 
 def role_notes(run: Run) -> list[str]:
     """Return what the role firewall says after a change in a play of the user."""
-    lost = lost_hosts(run)
-    if run.in_site or not lost or run.host != run.active[0]:
+    lost = run.lost_hosts
+    if not lost or run.host != run.active[0]:
         return []
     return [f"The firewall of {list_names(lost)} keeps its old limits, peers and ports. Run this role again as soon as Ansible reaches it."]

@@ -91,7 +91,7 @@ def _verdict_of_role(run: Run) -> Verdict:
     if not run.own_play or run.with_plan or run.own.value("firewall_state") == "absent":
         return Verdict([], [])
     problems, faults = judge_ports(replace(run, active=[run.host]), run.hosts.manager)
-    return Verdict(problems, [*faults, *(unlisted_nodes(run).faults if run.host == run.active[0] else ())])
+    return Verdict(problems, [*faults, *(unlisted_nodes(run, sets_limits=True).faults if run.host == run.active[0] else ())])
 
 
 def firewall_problems(run: Run) -> list[str]:
@@ -133,9 +133,9 @@ def after_firewall(run: Run, result: Json) -> Json:
 
 def _firewall_notes(run: Run, result: Json, drops: Sequence[Drop], restarts: bool) -> list[str]:
     """Return the messages that the role firewall prints."""
-    notes = role_notes(run) if result.get("changed") else []
+    notes = role_notes(run) if result.get("changed") and not run.in_site else []
     if not run.in_site and run.host == run.active[0]:
-        unlisted = unlisted_nodes(run)
+        unlisted = unlisted_nodes(run, sets_limits=bool(run.own_play))
         notes += [*unlisted.warnings, *unlisted.open_ports, *stray_warnings(run)]
     if not run.in_site:
         notes += map(kept_message, kept_by(run, result))

@@ -35,14 +35,14 @@ class Unlisted(NamedTuple):
     faults: Sequence[str] = ()
 
 
-def unlisted_nodes(run: Run) -> Unlisted:
+def unlisted_nodes(run: Run, sets_limits: bool = False) -> Unlisted:
     """Return the messages about the nodes that certainly have no host. A deploy of single objects has none."""
     nodes, unread = _unmatched(run)
     surplus = len(nodes) - len(unread)
-    if run.selection or surplus <= 0:
+    if not run.own.is_whole or surplus <= 0:
         return Unlisted()
     names = [node["hostname"] for node in nodes]
-    sets_limits = bool(run.own_play) or (run.with_plan and run.selects("firewall"))
+    sets_limits = sets_limits or run.applies("firewall")
     failing = [node for node in nodes if sets_limits and not is_down(node)]
     if unread:
         reason = f"the inventory has no host for {surplus} of these nodes"

@@ -123,7 +123,7 @@ def bridge_option(run: Run) -> Json:
     }
     if overlays := _overlay_subnets(run):
         option["overlays"] = overlays
-    if run.planning and run.selects("engine") and POOLS_SETTING in own.engine_daemon:
+    if run.pending("engine") and POOLS_SETTING in own.engine_daemon:
         option["pools"] = parse_pools(own.engine_daemon[POOLS_SETTING])
     return option
 

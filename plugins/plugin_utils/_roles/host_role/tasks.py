@@ -133,6 +133,6 @@ def _needed_mtu(run: Run) -> int:
 def _can_change(run: Run) -> bool:
     """Return whether the host is in no swarm, will have Docker, and can have no container on a bridge from an earlier swarm."""
     membership, links = run.info["membership"], _mtus(run)
-    gets_docker = run.with_plan and run.selects("engine")
+    gets_docker = run.applies("engine")
     can_be_used = GWBRIDGE in links and any(name.startswith("veth") for name in links)
     return membership["state"] == "inactive" and bool(membership["engine_version"] or gets_docker) and not can_be_used

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What `site` adds to the module runs that create the swarm and join it, so that few hosts need another one."""
+"""What runs together with the creation of the swarm and with a join, so that few hosts need another module run."""
 
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
@@ -14,7 +14,7 @@ from .tasks import read_membership
 
 
 def _creates_swarm(run: Run) -> bool:
-    return bool(run.info["membership"]["state"] == "inactive")
+    return run.info["membership"]["state"] == "inactive" and not run.check_mode
 
 
 @module_task(problems=lambda run: configure_ingress.problems(run) if _creates_swarm(run) else (), on_manager=True)
@@ -32,7 +32,7 @@ def read_join_tokens(run: Run) -> Json | None:
 @module_task(only_reads=True)
 def read_after_join(run: Run) -> Json | None:
     """Return the options for the report of a worker that has just joined."""
-    if joins(run, run.host) != "worker":
+    if joins(run, run.host) != "worker" or run.check_mode:
         return None
     has_ingress = not run.live_manager or run.info_of(run.live_manager)["host"]["routing_mesh"] is not None
     return {**read_membership(run), "_awaits_mesh": has_ingress}
@@ -49,4 +49,4 @@ def read_new_nodes(run: Run) -> Json | None:
     else:
         only_workers_are_new = not (cluster.get("changed") or cluster["_old_nodes"] or "manager" in cluster["_joining"].values())
         is_current = only_workers_are_new and run.info["membership"]["role"] == "worker"
-    return None if is_current else read_membership(run)
+    return None if is_current or run.check_mode else read_membership(run)

@@ -23,6 +23,7 @@ from ..._model.node_names import identities
 from ..._model.run import Hosts, Run
 from ..._model.tasks import decision, module_task
 from ..._results.common import LIVE_MANAGER_VIEW, Comparison
+from ..._results.hosts import ENGINE_CONFIG
 from ..._runtime.output import in_site_of_user
 from ..attachments_role.tasks import has_containers
 from ..cluster_role.member_addresses import ADDRESSES, join_problems
@@ -35,8 +36,9 @@ from ..firewall_role.needs import limit_requests
 from ..firewall_role.tasks import future_managers
 from ..floating_role.tasks import share
 from ..networks_role.requested import defined_network, overlay_subnets, requested_ingress, stack_networks, swarm_networks
+from ..networks_role.tasks import uses_local_networks
 from ..preflight_role.encryption import newly_encrypted
-from ..preflight_role.tasks import WITH_PLAN
+from ..services_role.jobs import schedules
 from ..services_role.ports import new_ports, wants_taken_port
 from ..volumes_role.tasks import mounting_services, removes_volumes
 
@@ -125,7 +127,25 @@ def compare_for_role(run: Run) -> Comparison:
     elif role == "cluster" and not read:
         read = bool(run.own_play) and joins_with_taken_port(run)
     checked = run.site[hosts.manager or run.host].problems_of(*CHECKED.get(role, ()))
-    return {"hosts": asdict(hosts), "read": read, "problems": [*run.site.groups.problems, *checked]}
+    problems = [*run.site.groups.problems, *checked]
+    prepares = bool(problems or read or hosts.limits or hosts.newly_encrypted or _has_rare_work(run, role, hosts) or run.site.problems)
+    # after the role engine, no task must look for Docker
+    engines = [run.site[name].result(ENGINE_CONFIG) for name in run.active]
+    docker_runs = all(engine.get("running") and not engine.get("changed") for engine in engines)
+    return {"hosts": asdict(hosts), "read": read, "prepares": prepares, "docker_runs": docker_runs, "problems": problems}
+
+
+def _has_rare_work(run: Run, role: str, hosts: Hosts) -> bool:
+    """Return whether a role can have work that most runs lack. Each of its tasks costs time, also if Ansible skips it."""
+    acting = run.site[hosts.manager or run.host]
+    if role == "host":
+        # the MTU of docker_gwbridge follows from the report
+        return any(run.site[name].host_gwbridge or run.info_of(name) for name in run.active)
+    if role == "cluster":
+        return any(run.info_of(name)["membership"]["state"] != "active" for name in run.active)
+    if role == "networks":
+        return uses_local_networks(run, hosts.manager)
+    return role == "services" and bool(schedules(acting.services_list))
 
 
 def _was_read(run: Run, host: str) -> bool:
@@ -148,6 +168,7 @@ def _hosts(run: Run, live: str) -> Hosts:
     # for an earlier role of a user's play, the templates of the services can still be undefined
     deploys = run.in_site or set(run.roles) <= {"live_manager", "services", "stacks"}
     added = new_ports(acting, run.info_of(manager or run.host)) if deploys else []
+    can_set_rules = "firewall" in run.roles if run.own_play else run.own.is_whole
     hosts = Hosts(
         manager=manager or next(iter(managers), ""),
         addresses=addresses,
@@ -166,7 +187,7 @@ def _hosts(run: Run, live: str) -> Hosts:
         overlay_subnets=overlay_subnets(networks),
         new_udp_ports=[port.published for port in added if (port.protocol, port.mode) == ("udp", "ingress")],
         limits=limit_requests(run, live, deploys),
-        leaving_ports=leaving_ports(run, live),
+        leaving_ports=leaving_ports(run, live) if can_set_rules else [],
         newly_encrypted=newly_encrypted(run, live),
         of_stacks=names(stack_networks(acting)),
         floating=share(run, run.site.groups.hosts),
@@ -204,13 +225,7 @@ def _before_plan(run: Run, hosts: Hosts, view: Mapping[str, Any]) -> list[Json]:
     if not run.own_play and needed_paths(run, hosts):
         includes.append({"role": "cluster", "tasks": "read_paths"})
     if joins or encrypts:
-        includes.append(_preflight_file(run))
+        # all hosts must exchange their test packets at the same time
+        has_forks = int(run.own.raw.get("ansible_forks", 0)) >= len(run.active)
+        includes.append({"role": "preflight", "tasks": "hosts" if has_forks else "background"})
     return includes
-
-
-def _preflight_file(run: Run) -> Json:
-    """Return the tasks for the test packets, which all hosts must exchange at the same time."""
-    if int(run.own.raw.get("ansible_forks", 0)) < len(run.active):
-        return {"role": "preflight", "tasks": "background"}
-    # With the plan, each task waits for all others. In a play of the user, `throttle` or a `rescue` can keep one from starting.
-    return {"role": "preflight", "tasks": "hosts"} if run.selection or in_site_of_user(run.own.raw) else WITH_PLAN

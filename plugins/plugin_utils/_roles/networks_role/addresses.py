@@ -73,7 +73,7 @@ def remote_addresses(run: Run) -> Json:
     """Return the part of the option `_site` with the other machines that the hosts talk to."""
     needed = named_addresses(run.own)
     # each module knows its own SSH client, but the controller chooses the first ingress subnet
-    if not run.live_manager and not run.selection:
+    if not run.live_manager:
         needed.update(ssh_clients(run))
     return {"local": {"needed": needed}} if needed else {}
 

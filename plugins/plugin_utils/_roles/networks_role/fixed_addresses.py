@@ -55,9 +55,9 @@ def _whole(run: Run) -> Site:
 
 def _other_services(run: Run) -> list[Json]:
     """Return the services of the swarm that a deploy leaves as they are."""
-    if not run.selection:
+    if run.own.is_whole:
         return []
-    own, stacks = names([*run.own.services_list, *run.own.stack_services]), run.selection.get("stack", ())
+    own, stacks = names([*run.own.services_list, *run.own.stack_services]), names(run.own.stacks_list)
     listed = run.info_of(run.live_manager).get("services", ())
     return [service for service in listed if service["name"] not in own and service["stack"] not in stacks]
 

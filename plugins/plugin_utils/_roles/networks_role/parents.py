@@ -66,7 +66,7 @@ def judge_parents(run: Run, manager: str) -> tuple[list[str], list[str]]:
             is_useless = carries_nothing and hosts[message] == len(run.active) and name not in existing
             is_refused = fails_creation or (is_useless and _creates(run, manager, name))
             # a deploy creates no local network
-            fatal[message] = is_refused and not run.selection
+            fatal[message] = is_refused and run.own.is_whole
     return [text for text in fatal if fatal[text]], [text for text in fatal if not fatal[text]]
 
 

@@ -65,7 +65,7 @@ def all_services(own: Variables) -> list[Json]:
 
 def missing_networks(run: Run, services: Sequence[Json]) -> list[str]:
     """Return a problem if these services need a network of the inventory that the tags keep `site` from creating."""
-    if not run.planning or run.selection or run.selects("networks") or "networks" not in run.info:
+    if not run.pending("services", "stacks") or run.pending("networks") or not run.own.is_whole or "networks" not in run.info:
         return []
     used = {network.get("name") for service in present(services) for network in service.get("networks") or ()}
     missing = sorted(used.intersection(names(present(run.own.networks_list))).difference(names(run.info["networks"])))

@@ -176,9 +176,9 @@ def _local(run: Run, entries: list[Json], **tasks: Any) -> Json | None:
     return {"scope": "local", "networks": entries, "_site": site, **run.own.options("networks", "wait_timeout")}
 
 
-def uses_local_networks(run: Run) -> bool:
+def uses_local_networks(run: Run, manager: str = "") -> bool:
     """Return whether the local networks of all hosts must be compared."""
-    depends = any("config_from" in network for network in run.site[run.hosts.manager or run.host].networks_list)
+    depends = any("config_from" in network for network in run.site[manager or run.hosts.manager or run.host].networks_list)
     return depends or any(requested_local(run.site[name]) for name in run.active)
 
 
@@ -236,7 +236,7 @@ def create_swarm_networks(run: Run) -> Json | None:
     One with `config_from` needs local networks on all hosts, which only `site` creates.
     """
     options = swarm_network_options(run)
-    if options and run.selection:
+    if options and not run.own.is_whole:
         existing = names(run.info_of(run.live_manager).get("networks", ()))
         new = [network for network in options["networks"] if network["name"] not in existing and "config_from" not in network]
         options = {**options, "networks": new} if new else None

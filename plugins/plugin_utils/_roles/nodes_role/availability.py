@@ -19,7 +19,7 @@ def listed_node(run: Run, host: str) -> Json:
 
 def availability(run: Run, host: str) -> str:
     """Return the availability of the node of a host after the role `nodes`."""
-    requested = run.site[host].nodes_availability if run.selects("nodes") and run.with_plan else ""
+    requested = run.site[host].nodes_availability if run.applies("nodes") else ""
     return str(requested or listed_node(run, host).get("availability") or "active")
 
 

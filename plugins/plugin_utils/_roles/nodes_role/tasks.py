@@ -46,7 +46,7 @@ def choose_nodes_manager(run: Run) -> NodesChoice:
         f"{list_names(missing)}. Make sure that Ansible reaches them, and run again. Remove them from the group only if they are lost."
     )
     problems = [message] if missing and leaving else []
-    if run.planning and run.live_manager in leaving and chosen not in run.targeted:
+    if run.pending("nodes") and run.live_manager in leaving and chosen not in run.targeted:
         problems.append(f"{run.live_manager}: after its demotion, this run would have no manager. Add {chosen} to --limit.")
     return NodesChoice(
         manager=chosen or run.host, demoted_last=chosen in leaving, leaving=leaving, promoted=promoted_hosts(run), problems=problems
@@ -55,7 +55,7 @@ def choose_nodes_manager(run: Run) -> NodesChoice:
 
 def _is_in_other_swarm(run: Run, host: str) -> bool:
     """Return whether the plan of the role cluster has the problem that the swarm does not list the node of a host."""
-    if not (run.planning and run.selects("cluster") and run.live_manager and run.info_of(run.live_manager).get("nodes")):
+    if not (run.pending("cluster") and run.live_manager and run.info_of(run.live_manager).get("nodes")):
         return False
     return bool(run.info_of(host)["membership"]["node_id"]) and not listed_node(run, host)
 
@@ -79,13 +79,13 @@ def _listed_labels(run: Run, host: str) -> Json | None:
 
 
 def _with_kept_labels(run: Run, result: Json) -> Json:
-    """Add the fault for the labels that the role may not remove. In `site`, the plan has it."""
-    if run.in_site or not run.removal_obstacle:
+    """Add the fault for the labels that the role may not remove."""
+    if not run.removal_obstacle:
         return result
     return with_kept(run.own, result, [f"label {label} on {host}" for host in run.active for label in left_labels(run, host)])
 
 
-@module_task(after=_with_kept_labels)
+@module_task(without_plan=_with_kept_labels)
 def update_nodes(run: Run) -> Json:
     """Return the role, availability and labels of the node of each host."""
     managers, chosen = set(run.site.groups_of("nodes_managers_group").managers), choose_nodes_manager(run)["manager"]

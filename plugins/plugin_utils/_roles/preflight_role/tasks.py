@@ -24,7 +24,6 @@ from .encryption import member_options, unrelated_checks, untested_hosts
 from .model import Preflight, Result
 
 REGISTERED = (PREFLIGHT_HOST, PREFLIGHT_JOB)
-WITH_PLAN = {"role": "site", "tasks": "test_and_plan"}
 """The file of tasks in which the test packets share the module run of the plan."""
 
 
@@ -54,7 +53,7 @@ def judge_preflight(run: Run) -> Json:
 @decision()
 def collect_preflight_messages(run: Run) -> Json:
     """Return the problems and warnings of the test before a change. Raises SwarmError."""
-    runs_firewall = run.planning and not run.selection and run.selects("firewall")
+    runs_firewall = run.pending("firewall")
     opened = [name for name in run.active if runs_firewall and _changes_firewall(run.site[name])]
     variables = {name: run.site[name].raw for name in run.active}
     results = check_hosts(judge_preflight(run), variables, run.hosts.addresses, opened, drained_hosts(run))

@@ -7,7 +7,6 @@
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
-from ..._results.common import STACKS_PLAN
 from ..._results.objects import CONTENTS
 from ..corrections import with_corrections
 from ..earlier_roles import recorded, with_planned
@@ -20,18 +19,11 @@ def _created(run: Run, kind: str) -> Json | None:
     """Return the options that create secrets or configs before the services change. These switch to them with their other changes."""
     own, kept = run.own, present(run.own.value(f"services_{kind}"))
     users = [service for service in own.services_list if service.get("state") == "absent" or set(USERS[kind]) & set(service)]
-    if not kept or _has_nothing_to_do(_plan_of_deploy(run, kind)):
+    if not kept or _has_nothing_to_do(run.locked_plans.get(kind, {})):
         return None
     later = sorted([*names(users), *_services_of_stacks(run)])
     options = {kind: kept, "services_updated_later": later, **own.options("services", "wait_timeout"), **registry_logins(run)}
-    return options if run.selection else with_corrections(run, options)
-
-
-def _plan_of_deploy(run: Run, kind: str) -> Json:
-    """Return the plan that a deploy has shown for secrets or configs; {} in any other run. Its lock keeps that plan true."""
-    if not run.selection or run.planning:
-        return {}
-    return dict(run.result(STACKS_PLAN).get("plans", {}).get(kind, {}))
+    return with_corrections(run, options)
 
 
 def _has_nothing_to_do(plan: Json) -> bool:
@@ -40,14 +32,14 @@ def _has_nothing_to_do(plan: Json) -> bool:
 
 def _services_of_stacks(run: Run) -> list[str]:
     """Return the services that the run deploys from Compose files. A second update would overwrite their previous spec."""
-    if not run.with_plan or not run.selects("stacks"):
+    if not run.applies("stacks"):
         return []
     return [service["name"] for service in run.own.stack_services]
 
 
 def _old(run: Run, kind: str) -> Json | None:
     """Return the options that remove old objects which no rollback may use. In check mode, the services still use them."""
-    results = _plan_of_deploy(run, kind).get("results") or run.result(CONTENTS[kind])
+    results = run.locked_plans.get(kind, {}).get("results") or run.result(CONTENTS[kind])
     found = results.get(kind, ())
     old: list[Json] = [{"name": content["name"], "state": "present"} for content in found if "old_objects" in content]
     if not old or run.check_mode:

@@ -31,7 +31,7 @@ from ..._stacks.request import load_stacks
 def entries_against_stacks(run: Run) -> list[str]:
     """Return a problem for each entry of this run that a stack would undo. A restart and a rollback apply neither."""
     entries = run.own.services_list
-    if not entries or "action" in run.selection or not _both_last(run):
+    if not entries or run.own.from_swarm or not _both_last(run):
         return []
     listed = _names(run, "stacks_list")
     needed = {stack for stack in listed if any(entry["name"].startswith(f"{stack}_") for entry in entries)}
@@ -63,7 +63,7 @@ def _both_last(run: Run) -> bool:
     sources = [whole.source("services_list"), whole.source("stacks_list")]
     if not all(sources):
         return False
-    applies_both = not (run.selection or run.own_play) and run.selects("services") and run.selects("stacks")
+    applies_both = run.own.is_whole and run.applies("services") and run.applies("stacks")
     if applies_both or not run.inventory:
         return True
     inventory = run.inventory(run.host)

@@ -38,9 +38,9 @@ def has_schedules(own: Variables) -> bool:
 def install_job_timers(run: Run) -> Json | None:
     """Return what the run does to the jobs of the swarm. A deploy without a schedule leaves the timers to site."""
     if run.host not in run.site.groups.managers:
-        return None if run.selection else {"is_manager": False}
+        return {"is_manager": False} if run.own.is_whole else None
     acting = run.site[run.hosts.manager or run.host]
-    if run.selection and not has_schedules(acting):
+    if not (acting.is_whole or has_schedules(acting)):
         return None
     services = list(acting.services_list) if run.selects("services") else []
     pruned = []
@@ -58,7 +58,7 @@ def install_job_timers(run: Run) -> Json | None:
         "unchanged": unchanged,
         "pruned": pruned,
         **exclusive,
-        "only_listed": bool(run.selection),
+        "only_listed": not acting.is_whole,
         "notifications": run.own.value("swarm_job_notifications") or [],
     }
 
@@ -82,10 +82,10 @@ def _keeps_labels(service: Json) -> bool:
 @decision()
 def choose_timer_managers(run: Run) -> Json:
     """Return the managers that get the timers, and warn about the others."""
-    if not (run.own_play and run.changes_swarm and (role_schedules(run) or _removed(run))):
+    if not (run.changes_swarm and (role_schedules(run) or _removed(run))):
         return {"managers": []}
     managers = run.site.groups.managers
-    excluded = [name for name in managers if not run.own_play.allows(name)]
+    excluded = [name for name in managers if not run.may_change(name)]
     silent = [name for name in managers if run.live_manager and name not in (*run.reports, *excluded)]
     chosen = [name for name in managers if name not in (*excluded, *silent)]
     if _removed(run):

@@ -15,7 +15,7 @@ from ..._compose.plan import planned_networks
 from ..._model.partial_entries import partial_entries
 from ..._model.run import Run
 from ..._model.variables import Variables
-from ..._results.common import SITE_HOST_PLAN, SITE_PLAN, STACKS_PLAN
+from ..._results.common import SITE_HOST_PLAN, STACKS_PLAN
 from ..._results.objects import CHECKS_NOTES, CONTENTS, IMAGES_REFERENCES
 from ..._runtime.this_run import COMMON_TIMEOUT
 from ..checks_role.answers import compares, requires_answer, role_services, service_checks
@@ -96,7 +96,8 @@ def services_options(run: Run) -> Json | None:
         return None
     newest = {}
     for kind in USERS:
-        found = () if run.planning else run.result(CONTENTS[kind]).get(kind, ())
+        # in check mode, the earlier phase has not created them
+        found = run.result(CONTENTS[kind]).get(kind, ()) if run.check_mode and not run.planning else ()
         newest[f"newest_{kind}"] = {content["name"]: content["object"] for content in found}
     # after another phase, the module can find warnings that the plan has not shown
     warned = {"_warned": True} if _first_phase(run) == {"role": "services", "tasks": "update"} else {}
@@ -133,14 +134,14 @@ def stacks_options(run: Run) -> Json | None:
     options.update(container_databases(run, run.own.stack_services))
     options["_stack_owners"] = stack_owners(run)
     options.update(gap_option(run))
-    if run.check_mode or run.planning:
+    if run.check_mode:
         options["_planned"] = planned_objects(run)
     return {**options, **_shown_plans(run), **_references(run, "stacks"), **run.own.options("stacks", "registries", "wait_timeout")}
 
 
 def _first_phase(run: Run) -> Json:
     """Return the first file of tasks that changes something after the plan; {} if the run has shown no plan."""
-    files = run.result(SITE_PLAN)["_includes"] if run.in_site and not run.planning else ()
+    files = run.plan.get("_includes", ())
     return next((file for file in files if file["role"] != "checks"), {})
 
 

@@ -115,14 +115,13 @@ def listeners_of(run: Run, name: str) -> Listeners:
     manager = name in run.site.groups.managers or membership.get("role") == "manager"
     # in the plan, a host that joins has its name in place of an ID
     host = Listeners(name, membership.get("node_id") or name, manager, run.hosts.data_path_port, **found)
-    backend = run.site[name].engine_daemon.get("firewall-backend") if run.planning and run.selects("engine") else None
+    backend = run.site[name].engine_daemon.get("firewall-backend") if run.pending("engine") else None
     if backend:
         host = replace(host, nftables=backend == "nftables")
     if host.nftables:
         is_allowed = run.own.value("engine_allow_incompatible") or run.site[name].value("engine_allow_equal_ports")
         host = replace(host, refuses=not is_allowed)
-    changes_containers = run.with_plan and not run.selection and run.selects("containers")
-    if host.containers and changes_containers and name in run.active:
+    if host.containers and run.applies("containers") and name in run.active:
         return _after_containers(host, run.site[name].containers_list)
     return host
 

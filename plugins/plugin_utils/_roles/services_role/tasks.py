@@ -10,7 +10,6 @@ A service whose tasks do not run, and that the run does not change, must not sto
 from ....module_utils._base.core.table import Json
 from ..._model.run import Run
 from ..._model.tasks import module_task
-from ..._results.common import SITE_PLAN
 from ..._runtime.output import FAULTS
 from ..._stacks.request import load_stacks
 from ..checks_role.answers import only_waits
@@ -21,8 +20,6 @@ from ..networks_role.access import service_problems
 from ..networks_role.fixed_addresses import address_problems
 from ..networks_role.requested import missing_networks
 from ..stacks_role.renamed import renamed_services
-from ..stacks_role.shared_run import SHARED, current_shares
-from .contents import remove_configs, remove_old_configs, remove_old_secrets, remove_secrets
 from .contradictions import entries_against_stacks
 from .options import services_options, stacks_options
 
@@ -36,46 +33,36 @@ def _problems(run: Run) -> list[str]:
 
 
 def _after_deploy(run: Run, result: Json) -> Json:
-    """Add whether the role has secrets or configs to remove. In `site`, the plan knows that."""
-    result = with_unchecked(run, result)
-    removals = (remove_old_secrets, remove_old_configs, remove_secrets, remove_configs)
-    if not run.in_site and any(removal(run) for removal in removals):
-        result = {**result, "_removes_contents": True}
-    return recorded(run, "services", result)
+    return recorded(run, "services", with_unchecked(run, result))
 
 
 @module_task(problems=_problems, after=_after_deploy, on_manager=True, variables=("services_list", "services_registries"))
 def deploy_services(run: Run) -> Json | None:
-    """Return the services of the inventory, with the options of the modules that share their module run."""
-    options = without_waits(run, "services", services_options(run))
-    options = with_planned(run, "services", options)
-    shared: dict[str, Json] = {}
-    for share in current_shares(run):
-        shared.setdefault(share.side, {}).update({module: task(run) for module, task in share.tasks.items()})
-    return {**options, SHARED: shared} if options and shared else options
+    """Return the services of the inventory."""
+    return with_planned(run, "services", without_waits(run, "services", services_options(run)))
 
 
 def _awaited(run: Run, phase: str) -> list[str]:
-    found: list[str] = run.result(SITE_PLAN).get("_awaited", {}).get(phase, []) if run.in_site else []
+    found: list[str] = run.plan.get("_awaited", {}).get(phase, [])
     return found
 
 
 def without_waits(run: Run, phase: str, options: Json | None) -> Json | None:
     """Return the options of a phase whose waits for unchanged services come later."""
-    if not options or not run.in_site or run.planning:
+    if not options or not run.plan:
         return options
     awaited = _awaited(run, phase)
     return {**options, "_unready": awaited, **({"_only_changed": True} if awaited else {})}
 
 
 def _is_beside_changes(run: Run) -> bool:
-    return not only_waits(run.result(SITE_PLAN)["_includes"])
+    return not only_waits(run.plan["_includes"])
 
 
 def _wait_options(run: Run, phase: str) -> Json:
     """Return the options of a task that waits for the services which the run does not change."""
-    earlier = {"_unready": _awaited(run, phase), "_changed_earlier": run.result(SITE_PLAN).get("_changed_services", [])}
-    return {"_only_waits": True, **earlier, "_spares_failing": bool(run.selection) and _is_beside_changes(run)}
+    earlier = {"_unready": _awaited(run, phase), "_changed_earlier": run.plan.get("_changed_services", [])}
+    return {"_only_waits": True, **earlier, "_spares_failing": not run.own.is_whole and _is_beside_changes(run)}
 
 
 def _as_fault(run: Run, result: Json) -> Json:

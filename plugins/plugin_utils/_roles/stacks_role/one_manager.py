@@ -87,9 +87,8 @@ def choose_needed_hosts(run: Run) -> NeededHosts:
     manager = next((name for name, info in tried.items() if info.get("membership", {}).get("live_manager")), "")
     first = manager if manager in run.active else run.active[0]
     # a restart or a rollback needs nothing new on a host
-    is_deploy = "action" not in run.selection
     reasons = []
-    if manager and is_deploy:
+    if manager and not run.own.from_swarm:
         reasons = list(dict.fromkeys(_reasons(run, manager, tried[manager])))
     unread = [name for name in run.active if name not in tried] if reasons else []
     kept = [first]

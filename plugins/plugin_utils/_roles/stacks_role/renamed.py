@@ -75,7 +75,7 @@ def _new(run: Run, services: Sequence[Json]) -> list[Json]:
 def _without_entry(run: Run) -> list[Json]:
     """Return the services with local data, and the others of their stacks, that have no entry and that stay."""
     listed = run.info_of(run.live_manager).get("_with_state", ()) if run.live_manager else ()
-    if not listed or "action" in run.selection:
+    if not listed or run.own.from_swarm:
         return []
     stacks, services = _entries(run, "stacks_list"), _entries(run, "services_list")
     lost = []

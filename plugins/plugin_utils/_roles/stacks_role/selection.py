@@ -67,6 +67,11 @@ class Selected(WithLastDeploy):
         super().__init__(whole, whole.releases if isinstance(whole, WithLastDeploy) else dict)
         self._selection = selection
 
+    @property
+    def is_whole(self) -> bool:
+        """Return false."""
+        return False
+
     def only(self, name: str) -> Collection[str] | None:
         """Return the selected names of a list."""
         return frozenset(self._selection.get(KINDS[name], ())) if name in KINDS else None
@@ -122,6 +127,11 @@ class Selected(WithLastDeploy):
 
 class Running(Selected):
     """The variables for restart and rollback: no entry of the inventory, and one for each chosen service of the swarm."""
+
+    @property
+    def from_swarm(self) -> bool:
+        """Return true."""
+        return True
 
     def source(self, name: str) -> str:
         """Return the name under which a variable is set. swarm_images is left out, since the nodes already have the images."""

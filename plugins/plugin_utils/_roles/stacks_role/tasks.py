@@ -22,7 +22,7 @@ from .renamed import renamed_services, renamed_stacks
 def _problems(run: Run) -> list[str]:
     problems = [*encryption_problems(run, stack_networks(run.own)), *stack_problems(run), *missing_networks(run, run.own.stack_services)]
     # the plan of the services also covers those of stacks
-    if not (run.planning and run.selects("services")):
+    if not run.pending("services"):
         problems += address_problems(run)
     problems += [*renamed_stacks(run), *renamed_services(run, run.own.stack_services)]
     return [*problems, *stacks_against_entries(run), *failed_node_problems(run)]

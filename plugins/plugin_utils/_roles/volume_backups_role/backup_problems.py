@@ -27,9 +27,9 @@ _OWN_DUMP = "`command` and `restore_command`"
 def backup_problems(run: Run) -> list[str]:
     """Return why backups cannot give a usable snapshot. One host judges them, since that needs all services."""
     backups = present(run.own.volume_backups_list)
-    if run.selection or not backups or run.host != (run.hosts.manager or run.host):
+    if not backups or run.host != (run.hosts.manager or run.host):
         return []
-    knows_swarm = run.planning and run.reports and not run.own_play and not run.info.get("_assumed")
+    knows_swarm = run.pending("volume_backups") and run.reports and not run.info.get("_assumed")
     return list(unworkable(backups, defined_services(run), judged_later=bool(knows_swarm or prune_follows(run))))
 
 

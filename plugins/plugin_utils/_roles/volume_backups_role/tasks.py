@@ -38,7 +38,7 @@ def registries(run: Run) -> Json:
 
 
 def _restored_on_create(run: Run) -> list[Json]:
-    if run.selection:
+    if not run.own.is_whole:
         return []
     return [entry for entry in present(run.own.volume_backups_list) if entry.get("restore_on_create") and entry.get("service")]
 
@@ -78,7 +78,7 @@ def find_first_starts(run: Run) -> Json | None:
 
 
 def _undecided(run: Run) -> list[Json]:
-    return [] if run.selection else undecided(run.own.volume_backups_list)
+    return undecided(run.own.volume_backups_list) if run.own.is_whole else []
 
 
 @module_task(only_reads=True)

@@ -45,7 +45,7 @@ class Mode(Enum):
             return cls.OPERATION
         if rules.is_role_release(run):
             return cls.ROLE_RELEASE
-        return cls.SITE_RELEASE if run.in_site else cls.OPERATION
+        return cls.SITE_RELEASE if run.plan else cls.OPERATION
 
 
 @dataclass(frozen=True)
@@ -86,7 +86,7 @@ class Comparison:
         elif self.scope == WHOLE_RUN and baseline.stopped:
             request = released_ports.with_started_ports(request)
         if self.reports_faults:
-            seconds = min(faults.REPEAT_SECONDS, request.seconds) if faults.is_whole_site(run) else 0
+            seconds = min(faults.REPEAT_SECONDS, request.seconds) if rules.is_whole_site(run) else 0
             request = replace(request, checked=rules.checked_services(run), repeat_seconds=seconds)
         if self.mode is Mode.ROLE_RELEASE:
             release = release_of_role(run)

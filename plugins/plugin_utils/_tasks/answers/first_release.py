@@ -26,7 +26,7 @@ from .waiting import FIRST_SECONDS
 
 def first_answers(action: Any, variables: Json) -> list[ModuleRun]:
     """Return the request of the comparison if that comes next, and if nothing has run before that could be worse now."""
-    if variables.get(SITE_PHASE.name) != SERVICES:
+    if "services" not in SITE_PHASE.of(variables).get("phases", ()):
         return []
     # the removal of unused secrets changes no answer
     files = [file for file in SITE_PLAN.of(variables)["_includes"] if file["tasks"] != "old_contents"]
@@ -35,7 +35,7 @@ def first_answers(action: Any, variables: Json) -> list[ModuleRun]:
         return []
     run = current_run(action, {**variables, SERVICES_RESULT.name: {}})
     # a URL must answer before a release is verified, and a deploy releases its locks with its comparison
-    if run.selection or rules.url_checks(run):
+    if not rules.is_whole_site(run) or rules.url_checks(run):
         return []
     comparison = Comparison(run, WHOLE_RUN, Mode.SITE_RELEASE)
     request = Requests(action, variables, comparison).with_lock(comparison.request(removes_nodes=False))

@@ -18,18 +18,17 @@ from ....module_utils._services.http_checks.answers import Answer, Baseline
 from ....module_utils._services.http_checks.check_results import CheckRequest, CheckResults, url_targets, with_owners
 from ....module_utils._services.http_checks.model import secrets_of
 from ....module_utils._services.http_checks.send import Sender, await_answers
+from ....module_utils._site.model import CHECKS, UNLOCK
 from ..._model.run import Run
 from ..._roles.checks_role import answers as rules
 from ..._roles.checks_role.early_checks import kept_baseline
 from ..._roles.checks_role.failed_checks import unchecked_services
 from ..._runtime.ansible_internals import without_log
-from ..._runtime.interpreter import execute_module
 from ..._runtime.lock_keeper import LockState
-from ..._runtime.this_run import describe_run, this_run
-from ..module_runs import DEPLOY, outcomes_of, together
+from ..._runtime.this_run import describe_run, forget_locks, this_run
+from ..module_runs import send
 from .comparison import Comparison
 
-CHECKS = "_answers"
 CONNECTION_OPTIONS = ("docker_host", "timeout")
 """`module_defaults` can set them."""
 
@@ -54,15 +53,15 @@ class Requests:
         if request.before and (early := kept_baseline(request)):
             return early
         options = {**connection_options(self.action), "request": asdict(request)}
+        runs = [(CHECKS, options)]
+        is_deploy = "deploy" in described and self.run.host == self.run.live_manager
+        if is_deploy and is_last and self.comparison.is_release and not unchecked_services(self.run):
+            runs.append((UNLOCK, {"_run": described}))
         # the checks have headers
         with without_log(self.action):
-            if "deploy" in described and self.run.host == self.run.live_manager:
-                # Ansible has packed this module already
-                unlocks = is_last and self.comparison.is_release and not unchecked_services(self.run)
-                outer = execute_module(self.action, DEPLOY, {**together([(CHECKS, options)], unlocks), "_run": described}, self.variables)
-                (result,) = outcomes_of(outer, self.run.host)
-            else:
-                result = execute_module(self.action, "meshwork.swarm._answers", options, self.variables)
+            result, *released = send(self.action, self.variables, runs)
+        if any(outcome.get("unlocked") for outcome in released):
+            forget_locks(self.run.host)
         if result.get("failed"):
             raise SwarmError(f"{self.run.host}: the ports and checks cannot be tested: {result.get('msg')}")
         return CheckResults.read(result["check_results"])
@@ -75,7 +74,7 @@ class Requests:
     def _may_lose_lock(self) -> bool:
         """Whether a rollback may take the lock from this task. An operation must reach its end."""
         _since, lock = LockState().read()
-        return bool(lock and self.run.in_site and self.run.live_manager)
+        return bool(lock and self.run.plan and self.run.live_manager)
 
     def offer_lock(self, only_waits: bool) -> None:
         """Let a rollback take the lock while the controller waits, or end that. Raises SwarmError if one has."""

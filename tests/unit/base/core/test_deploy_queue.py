@@ -24,7 +24,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.lock i
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting.send_checks import SwarmChecks
 from fakes.engine import FakeEngine
-from fakes.module import Runner
+from fakes.module import Runner, run_in_phases
 
 OPERATION = {"id": "laptop/1", "user": "alice@laptop", "command": "ansible-playbook reboot.yml", "playbook": True}
 
@@ -39,15 +39,15 @@ class Deploy:
         self.run = {"id": f"ci/{stack}{tag}", "user": f"job{tag}@ci", "command": f"stack {stack}", "playbook": True, "deploy": self.ticket}
         self.options = {"services": [{"name": stack, "image": f"web:{tag}"}]}
 
-    def plan(self, module: str = "_deploy", **wait: Any) -> dict[str, Any]:
+    def plan(self, **wait: Any) -> dict[str, Any]:
         plans = [{"name": "services", "module": "services", "options": self.options}]
-        return self._run_module(module, self._engine, {"plans": plans, "_run": {**self.run, **wait}})
+        return run_in_phases(self._run_module, self._engine, "_host_plan", {"plans": plans, "_run": {**self.run, **wait}})
 
     def apply(self) -> dict[str, Any]:
         return self._run_module("services", self._engine, {**self.options, "_run": self.run})
 
     def end(self) -> None:
-        assert not self._run_module("_deploy", self._engine, {"unlock": True, "_run": self.run})["failed"]
+        assert run_in_phases(self._run_module, self._engine, "_unlock", {"_run": self.run})["unlocked"]
 
 
 Start = Callable[..., Deploy]
@@ -231,11 +231,6 @@ def test_a_deploy_renews_its_ticket_while_an_older_release_has_the_host(deploy: 
     assert shop.apply()["msg"].startswith("this host: another run is in progress")
     assert engine.done[0].path.startswith("/configs/")
     older.release(reserve=False)
-
-
-def test_a_deploy_that_needs_the_planners_of_a_host_queues_too(deploy: Start) -> None:
-    assert deploy("shop", 1).plan("_host_plan")["locked"]
-    assert "waits_for" in deploy("shop", 2).plan("_host_plan")
 
 
 def fail_and_wait(run_module: Runner, engine: FakeEngine, run: dict[str, Any], meanwhile: Callable[[], None], **context: Any) -> Any:

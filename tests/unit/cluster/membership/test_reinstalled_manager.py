@@ -65,7 +65,7 @@ def test_the_old_node_loses_its_vote_before_the_join(old):
     ]
     assert "stays in the list of nodes. Remove" in states["warnings"][0]
     result = after_swarm(run, {})
-    assert result["tasks"][:3] == ["old_managers.yml", "tokens.yml", "join_managers.yml"]
+    assert result["tasks"] == ["old_managers.yml", "join_managers.yml", "join.yml"]
     assert result["_old_nodes"] == [{"id": "old", "name": "m3", "role": "worker"}]
 
 

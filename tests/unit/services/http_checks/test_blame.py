@@ -4,8 +4,6 @@
 
 """The comparison of a deploy, with its action plugin, the modules on a simulated Engine, and a real server."""
 
-from dataclasses import replace
-
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.waiting import send_checks
@@ -56,7 +54,7 @@ class Teams:
             "__stacks_hosts": {"all": False},
             "site_plan": {"_includes": [{"role": "stacks", "tasks": "stacks"}]},
         }
-        return replace(run_of({"m1": {**variables, **results}}), selection={"stack": [stack]})
+        return run_of({"m1": {**variables, **results}}, selection={"stack": [stack]})
 
     def deploy(self, stack, tag, check, on_failure="rollback", meanwhile=lambda: None):
         """Return the message of the failure, or ""."""

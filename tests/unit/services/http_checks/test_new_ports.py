@@ -4,8 +4,6 @@
 
 """The ports that a release adds, with the action plugin of the comparison and the modules on a simulated Engine."""
 
-from dataclasses import replace
-
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors import SwarmError
 from ansible_collections.meshwork.swarm.plugins.module_utils._networks.connectivity import results, send_tcp
@@ -79,7 +77,7 @@ class Swarm:
         def step(name, **arguments):
             hosts = {"m1": known, "w1": {"live_manager_info": report(2, "worker"), "swarm_address": "10.0.0.12"}}
             selection = {} if self.is_site else {"service": [entry["name"] for entry in entries]}
-            return self.tasks.step(replace(run_of(hosts), selection=selection), name, self.mode, **arguments)
+            return self.tasks.step(run_of(hosts, selection=selection), name, self.mode, **arguments)
 
         known["__stacks_hosts"] = {"all": False}
         known["__checks_notes"] = step("note")

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role import unknown_services
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.unknown_services import check_problems, site_messages
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.prune_role.calls import Call
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Selected
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.selection import Running, Selected
 from fakes.site import report, run_of
 
 
@@ -37,7 +37,8 @@ def problems(tmp_path, calls):
         known = {"swarm_stacks": stacks, "swarm_services": [{"name": "web", "image": "web:1"}], "swarm_checks": [check]}
         run = run_of({"m1": {"live_manager_info": info, **known}})
         if selection:
-            run = replace(run, selection=selection, site=run.site.changed(lambda whole: Selected(whole, selection)))
+            view = Running if "action" in selection else Selected
+            run = replace(run, selection=selection, site=run.site.changed(lambda whole: view(whole, selection)))
         return " ".join(site_messages(run, [])["faults"] if knows_swarm and not selection else check_problems(run))
 
     return find

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_deploy` does several jobs in one run, on a simulated Engine with a real HTTP server."""
+"""The module `_phases` does the jobs of a deploy in one run, on a simulated Engine with a real HTTP server."""
 
 from dataclasses import asdict
 
@@ -15,6 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm i
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.http_checks.check_results import CheckRequest
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import apply_inner, apply_queue
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.one_manager import Needs
+from fakes.module import run_in_phases
 from fakes.releases import CheckedStack, http_server
 
 RUN = {"id": "ci/1", "user": "job@ci", "command": "stack shop", "playbook": True, "deploy": {"claims": ["stack shop"], "seconds": 300}}
@@ -38,12 +39,12 @@ def web(tag, **options):
 
 
 def read(shop):
-    return shop.run_module("_deploy", shop.engine, {"read": {"gather": ["networks", "nodes", "services", "_ports"]}})
+    return run_in_phases(shop.run_module, shop.engine, "cluster_info", {"gather": ["networks", "nodes", "services", "_ports"]})
 
 
 def plan(shop, options):
     plans = [{"name": "services", "module": "services", "options": options}]
-    return shop.run_module("_deploy", shop.engine, {"plans": plans, "baseline": BASELINE, "_run": RUN})
+    return run_in_phases(shop.run_module, shop.engine, "_host_plan", {"plans": plans, "baseline": BASELINE, "_run": RUN})
 
 
 def release(shop, *modules):
@@ -51,8 +52,8 @@ def release(shop, *modules):
     baseline = plan(shop, web(2))["baseline"]["check_results"]
     comparison = ("_answers", {"request": {"ports": False, "before": baseline, "seconds": 1, "verifies": ["shop_web"]}})
     runs = [(name, {**options, "_run": RUN}) for name, options in modules]
-    listed = [{"name": name, "options": options} for name, options in (*runs, comparison)]
-    return shop.run_module("_deploy", shop.engine, {"modules": listed, "unlock": True, "_run": RUN})
+    listed = [{"name": name, "options": options} for name, options in (*runs, comparison, ("_unlock", {"_run": RUN}))]
+    return shop.run_module("_phases", shop.engine, {"modules": listed})
 
 
 def test_one_run_plans_locks_and_takes_the_baseline(shop):
@@ -74,7 +75,7 @@ def test_the_report_of_the_manager_shows_that_other_hosts_are_needed_and_takes_n
 def test_one_run_updates_verifies_and_unlocks(shop):
     result = release(shop, ("services", web(2, _noted=[])))
     assert result["outcomes"][0]["_release"]["unverified"] == ["shop_web"]
-    assert result["unlocked"]
+    assert result["outcomes"][-1]["unlocked"]
     assert shop.running() == {"web": "2"}
     assert shop.configs() == ()
 
@@ -104,7 +105,7 @@ def test_an_election_at_the_release_of_the_locks_repeats_no_step(shop, monkeypat
 
     monkeypatch.setattr(apply_queue, "unlock", without_leader)
     result = release(shop, ("services", {"services": [{"name": "shop_web", "stack": "shop", "force": True}]}))
-    assert not result["unlocked"]
+    assert not result["outcomes"][-1]["unlocked"]
     assert shop.document()["Spec"]["TaskTemplate"]["ForceUpdate"] == 1
 
 

@@ -81,7 +81,7 @@ def test_a_rollback_to_a_limited_port_waits_for_the_node() -> None:
 @pytest.mark.parametrize(("result", "stops"), [({}, True), ({"failed": True}, True), ({"unreachable": True}, True), ({"rules": []}, False)])
 def test_a_node_that_fails_before_it_has_the_limit_stops_the_deploy(task: str, result: Any, stops: bool) -> None:
     worker = {"live_manager_info": report(2, "worker"), "firewall_result": result}
-    run = without_worker([READY], variables={"site_phase": {}, "__firewall_limits": {}}, worker=worker)
+    run = without_worker([READY], variables={**PLAN, "site_phase": {}, "__firewall_limits": {}}, worker=worker)
     assert ("w1: swarm_published limits 9000/tcp" in str(BY_NAME[task].options.problems(run))) == stops
 
 

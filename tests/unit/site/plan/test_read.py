@@ -13,7 +13,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.errors i
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._site import read
 from fakes.engine import FakeEngine
-from fakes.module import INTERFACES, Runner, simulate_host
+from fakes.module import INTERFACES, Runner, run_in_phases, simulate_host
 
 UTILITIES = "ansible_collections.meshwork.swarm.plugins.module_utils."
 WEB = {"name": "web", "image": "nginx:1.27", "networks": [{"name": "back"}], "secrets": [{"source": "password"}]}
@@ -167,7 +167,7 @@ def test_the_plan_waits_for_a_leader(engine: FakeEngine, run_module: Runner) -> 
     assert engine.swarm
     engine.swarm.electing = 4
     options = {"plans": [entry("networks", networks=[{"name": "back"}])]}
-    result = run_module("_host_plan", engine, options)
+    result = run_in_phases(run_module, engine, "_host_plan", options)
     assert not result["failed"]
     assert len(result["plans"]["networks"]["steps"]) == 1
 

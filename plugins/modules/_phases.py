@@ -2,19 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module `_batch`. Its code is in module_utils/_site."""
+"""The module `_phases`. Its code is in module_utils/_site."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: _batch
-short_description: "Internal: apply neighboring phases of the role site in one run"
+module: _phases
+short_description: "Internal: plan or apply a list of phases in one run"
 description:
-  - Only for the role C(site). It can change in any release.
-  - Its action plugin takes the name of a batch as C(what), and sets O(modules).
+  - Only for the roles and playbooks of this collection. It can change in any release.
+  - Its action plugin takes the names of the phases as C(phases), and sets O(modules).
 author:
   - The meshwork.swarm contributors (@meshwork)
 extends_documentation_fragment:
+  - meshwork.swarm.engine
   - meshwork.swarm.engine.reading
 options:
   modules:
@@ -25,8 +26,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Configure the hosts
-  meshwork.swarm._batch:
+- name: Deploy secrets and services
+  meshwork.swarm._phases:
+    timeout: 60
 """
 
 RETURN = r"""
@@ -38,17 +40,19 @@ outcomes:
 """
 
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.apply_module import run_reading
-from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_batch import run_batch
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine.client import argument_spec
+from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply import run_modules
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.apply_inner import OuterModule as AnsibleModule
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"modules": {"type": "list", "elements": "dict", "default": []}}, supports_check_mode=True)
+    options = {**argument_spec(), "modules": {"type": "list", "elements": "dict", "default": []}}
+    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     # the options of other modules can contain secrets, which must not be in the result
     modules = module.params["modules"]
     module.params = {}
-    run_reading(module, lambda outer: run_batch(modules, outer))
+    run_reading(module, lambda outer: run_modules(modules, outer))
 
 
 if __name__ == "__main__":
