@@ -90,23 +90,34 @@ def use_other_folders(stage: Stage) -> dict[str, Any]:
     with stage.hosts(workers=()):
         stage.write("compose.yml", {"services": {"web": {"image": "shop:1"}}})
         stage.prepare("site", {**variables, **stacks}, "--skip-tags", "firewall,host")
-        stage.write("playbooks/group_vars/swarm.yml", {"swarm_labels": HOST["swarm_labels"]})
-        stage.write("playbooks/hosts.yml", play(role("nodes")))
-        stage.prepare([{"import_playbook": "playbooks/hosts.yml"}], variables)
-        site = stage.play("site", variables, "--tags", "nodes")
-        (stage.project / "playbooks/group_vars/swarm.yml").unlink()
+        # the name of a folder starts at the top of its project
+        (stage.project / ".git").mkdir()
+        stage.write("plays/group_vars/swarm.yml", HOST)
+        stage.write("plays/hosts.yml", play(role("engine"), role("nodes")))
+        stage.write("other/hosts.yml", play(role("engine"), role("nodes")))
+        stage.prepare([{"import_playbook": "plays/hosts.yml"}], variables)
+        seen: dict[str, Any] = {"site": stage.play("site", variables, "--tags", "engine,nodes")}
+        seen["roles"] = stage.play([{"import_playbook": "other/hosts.yml"}], variables)
+        seen["kept"] = host_settings(stage)
+        stage.write("plays/group_vars/swarm.yml", {"swarm_labels": {}})
+        stage.prepare([{"import_playbook": "plays/hosts.yml"}], {**variables, "engine_restart": "never"})
+        seen["deleted"] = host_settings(stage)
         # the inventory is in infra with its Compose file, and the current directory is that of another project
         stage.write("infra/compose.yml", {"services": {"web": {"image": "shop:1"}}})
         stage.write("infra/stacks.yml", {"swarm": {"vars": stacks}})
         stage.write("compose.yml", {"services": {"web": {"image": "blog:1"}}})
         stack = stage.play("stack", SWARM, "-i", "infra/stacks.yml", "-e", "stack=shop")
-        return {"site": site, "stack": stack, "label": host_settings(stage)[0]}
+        return {**seen, "stack": stack}
 
 
-def test_a_run_stops_for_the_variables_of_another_playbook_and_the_files_of_another_project() -> None:
+def test_a_run_keeps_the_keys_of_another_playbook_and_stops_for_the_files_of_another_project() -> None:
     seen = play_scenario(TREE, use_other_folders)
-    assert seen["label"] == "ssd"
-    assert seen["site"].returncode and "playbooks/group_vars/swarm.yml" in seen["site"].output, seen["site"].output[-2500:]
+    assert (seen["kept"], seen["deleted"]) == (KEPT, (None, None))
+    for name in ("site", "roles"):
+        for kept in ("label disk", "daemon.json key insecure-registries"):
+            text = f"The run keeps {kept} on node1. The group_vars or host_vars in the folder `plays`"
+            assert seen[name].returncode == 0 and text in " ".join(seen[name].output.split()), seen[name].output[-2500:]
+    assert "inventory lacks label disk on node1; daemon.json key insecure-registries on node1" in seen["site"].output
     assert seen["stack"].returncode and "beside the inventory" in " ".join(seen["stack"].output.split()), seen["stack"].output[-2500:]
 
 

@@ -25,11 +25,38 @@ def owner_of_file(file: str, variables: Mapping[str, Any]) -> str:
         return ""
     if role := _role_of(path, variables):
         return f"role {role}"
-    sources = [Path(os.path.abspath(source)) for source in variables.get("ansible_inventory_sources", ())]
+    sources = _sources(variables)
     if any(folder.name in OF_INVENTORY for folder in path.parents) or any(map(path.is_relative_to, sources)):
         return INVENTORY
     path = path.parent.resolve() / path.name
     return f"file {path.relative_to(_project_of(path, sources))}"
+
+
+def folder_of_file(file: str, variables: Mapping[str, Any]) -> str:
+    """Return the folder of the playbook in whose group_vars or host_vars a file is. Empty if all playbooks get it with the inventory."""
+    path, sources = Path(os.path.abspath(file)), _sources(variables)
+    holder = next((folder for folder in (path, *path.parents) if folder.name in OF_INVENTORY), None)
+    if not file or holder is None:
+        return ""
+    homes = [source if source.is_dir() else source.parent for source in sources]
+    shared = [(home / name).resolve() for home in homes for name in OF_INVENTORY]
+    # the file or its folder can be a link to that of the inventory
+    if holder.resolve() in shared or any(map(path.resolve().is_relative_to, shared)):
+        return ""
+    folder = holder.parent.resolve()
+    return str(folder.relative_to(_project_of(folder / holder.name, sources)))
+
+
+def folder_of_playbook(variables: Mapping[str, Any]) -> str:
+    """Return the folder of the running playbook, if it has group_vars or host_vars of its own."""
+    if "playbook_dir" not in variables:
+        return ""
+    holders = [os.path.join(variables["playbook_dir"], name) for name in OF_INVENTORY]
+    return max((folder_of_file(holder, variables) for holder in holders if os.path.isdir(holder)), default="")
+
+
+def _sources(variables: Mapping[str, Any]) -> list[Path]:
+    return [Path(os.path.abspath(source)) for source in variables.get("ansible_inventory_sources", ())]
 
 
 def _extra_files() -> Iterator[Path]:

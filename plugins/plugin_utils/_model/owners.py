@@ -9,12 +9,14 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
+from ...module_utils._base.core.own_keys import Place
 from ...module_utils._services.spec.takeover import INVENTORY
-from .._inventory.owner_names import owner_of_file
+from .._inventory.owner_names import folder_of_file, folder_of_playbook, owner_of_file
 from .._inventory.reader import Written
 from .._inventory.template_names import referenced_names
 from .._runtime.ansible_internals import origin
 from .run import Run
+from .site import used_variables
 from .variables import Variables
 
 OF_HOST = ("ansible_", "hostvars")
@@ -66,6 +68,13 @@ def variable_owner(run: Run, host: str, variable: str) -> str:
         if _written_by(run, host, name) not in (owner, INVENTORY) and _has_parts(own, name):
             return ""
     return owner
+
+
+def place_of_keys(own: Variables, variable: str) -> Place:
+    """Return where a dictionary of the inventory is from. One variable of its templates beside a playbook can add keys, so it counts."""
+    source = own.source(variable)
+    files = {_file(own.raw.get(name)) for name in (source, *used_variables(own.raw, source))}
+    return Place(max(folder_of_file(file, own.raw) for file in files), folder_of_playbook(own.raw))
 
 
 def _written_by(run: Run, host: str, name: str) -> str:

@@ -33,6 +33,22 @@ def with_kept(own: Variables, result: Json, kept: Sequence[str]) -> Json:
     return {**result, "faults": [*result.get("faults", ()), *faults]} if faults else result
 
 
+def left_note(left: Sequence[str], folder: str) -> str:
+    """Return the note for labels or keys that stay because another place has set them. An empty `folder` means the inventory."""
+    if folder:
+        origin = f"The group_vars or host_vars in the folder `{folder}` have set this, and this run does not read them."
+        fix = "Run the playbook of that folder, or move its variables beside the inventory."
+    else:
+        origin = "The inventory has set this, and the group_vars or host_vars beside this playbook change the variable."
+        fix = "Move these variables beside the inventory."
+    return f"The run keeps {list_names(left)}. {origin} {fix} To remove a key, set it to null."
+
+
+def with_warnings(result: Json, warnings: Sequence[str]) -> Json:
+    """Return the result of a task with these warnings. A role on its own has no plan that could show a note."""
+    return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
+
+
 def unread_limits(own: Variables) -> list[Json]:
     """Return the ports that keep their limits: all, if this run may not remove."""
     gap = removal_obstacle(own)

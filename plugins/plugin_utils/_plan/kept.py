@@ -7,11 +7,11 @@
 from collections.abc import Iterator
 
 from ...module_utils._base.core.table import Json
-from .._model.removals import kept_faults
+from .._model.removals import kept_faults, left_note
 from .._model.run import Run
 from .._results.common import SITE_HOST_PLAN
 from .._roles.exclusive import leaves_to_prune
-from .._roles.nodes_role.tasks import left_labels
+from .._roles.nodes_role.tasks import label_notes, left_labels
 
 LABEL, DAEMON_KEY = "label", "daemon.json key"
 
@@ -20,10 +20,24 @@ def left_keys_of_site(run: Run) -> Iterator[tuple[str, str, str]]:
     """Yield the kind, the name and the host of each label and key of daemon.json that stays without a line."""
     for host in run.active:
         if run.selects("engine"):
-            engine = run.site[host].result(SITE_HOST_PLAN).get("plans", {}).get("engine", {})
-            yield from ((DAEMON_KEY, key, host) for key in engine.get("results", {}).get("_left_keys", ()))
+            yield from ((DAEMON_KEY, key, host) for key in _engine_results(run, host).get("_left_keys", ()))
         if run.selects("nodes"):
             yield from ((LABEL, label, host) for label in left_labels(run, host))
+
+
+def _engine_results(run: Run, host: str) -> Json:
+    return dict(run.site[host].result(SITE_HOST_PLAN).get("plans", {}).get("engine", {}).get("results", {}))
+
+
+def left_notes(run: Run) -> list[str]:
+    """Return the notes for the labels and keys that stay because another place has set them."""
+    left: dict[str, list[str]] = {}
+    for host in run.active if run.selects("engine") else ():
+        results = _engine_results(run, host)
+        if "_left_by" in results:
+            left.setdefault(results["_left_by"], []).extend(f"{DAEMON_KEY} {key} on {host}" for key in results["_left_keys"])
+    notes = [left_note(keys, folder) for folder, keys in left.items()]
+    return [*notes, *label_notes(run)] if run.selects("nodes") else notes
 
 
 def kept_by_site(run: Run) -> list[str]:

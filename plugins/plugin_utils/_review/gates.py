@@ -23,6 +23,7 @@ from .._model.run import Run
 from .._model.variables import role_variables
 from .._plan.across_hosts import whole_plan
 from .._plan.combined import APPLIED, NOT_APPLIED, SWARM, Change, SitePlan
+from .._plan.kept import left_notes
 from .._plan.objects_alone import is_alone
 from .._plan.scope import scope_of
 from .._roles.cluster_role import paths
@@ -124,7 +125,7 @@ def reviewed_plan(run: Run) -> SitePlan:
     plan = _without_renewals(run, replace(plan, scope=scope_of(run, plan)))
     if plan.problems:
         return plan
-    return replace(plan, unlisted=tuple(unlisted_objects(run)))
+    return replace(plan, unlisted=tuple(unlisted_objects(run)), notes=(*plan.notes, *left_notes(run)))
 
 
 def _without_renewals(run: Run, plan: SitePlan) -> SitePlan:

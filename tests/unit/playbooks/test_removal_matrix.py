@@ -16,7 +16,7 @@ from unittest.mock import patch
 import pytest
 import yaml
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import Place, record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import without_record
@@ -249,7 +249,8 @@ class DaemonKey(Label):
 
     def role(self, run):
         options = configure_engine(run)
-        found = role_settings(options["settings"], self.settings, self.record, (), listed=options["_role"].get("_listed"), is_new=False)
+        listed, place = options["_role"].get("_listed"), Place(*options["_role"].get("_place", ()))
+        found = role_settings(options["settings"], self.settings, self.record, (), listed=listed, is_new=False, place=place)
         self.module(found.settings)
         self.record = found.record
 
@@ -277,12 +278,13 @@ def test_only_the_whole_inventory_removes_what_it_has_set(origins, run_module, t
     elif parts is not None:
         things.module(things.value(parts))
 
+    hides_keys = issubclass(kind, Label) and origin == "beside the playbook"
     empties_stack = kind is Stack and "A" not in (parts or ())
     if parts is None:
         assert things.parts() == before
     elif history == "new":
         assert things.parts() == (set() if origin == "another inventory" else set(parts))
-    elif origin in OF_INVENTORY_ORIGINS and history == "ours" and not empties_stack:
+    elif origin in OF_INVENTORY_ORIGINS and history == "ours" and not empties_stack and not hides_keys:
         assert things.parts() == set(parts)
     elif origin == "module" and kind in (Service, Container) and parts and (kind, history) != (Container, "cli"):
         # a dictionary that a task names is exact, but no task recreates the container of another tool unasked
@@ -314,6 +316,17 @@ def test_each_owner_deletes_its_own_line_in_each_way(origins, run_module, tmp_pa
 def test_a_moved_entry_deletes_a_line_after_one_run_that_deletes_none(origins, run_module, tmp_path, kind, old, new):
     things = kind(run_module, tmp_path)
     for origin, parts in ((old, FULL), (new, "A"), (new, FULL), (old, "A")):
+        things.run_origin(origins[origin], parts, "site")
+        assert things.parts() == set(FULL)
+    things.run_origin(origins[new], "A", "site")
+    assert things.parts() == {"A"}
+
+
+@pytest.mark.parametrize("kind", [Label, DaemonKey])
+@pytest.mark.parametrize(("old", "new"), [("beside the playbook", "inventory"), ("inventory", "beside the playbook")])
+def test_moved_keys_go_with_their_lines_after_one_run_that_has_them_all(origins, run_module, tmp_path, kind, old, new):
+    things = kind(run_module, tmp_path)
+    for origin, parts in ((old, FULL), (new, "A"), (new, ()), (new, FULL), (old, "A")):
         things.run_origin(origins[origin], parts, "site")
         assert things.parts() == set(FULL)
     things.run_origin(origins[new], "A", "site")

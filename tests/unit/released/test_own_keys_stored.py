@@ -7,8 +7,9 @@
 import base64
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import Place
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import own_labels
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import left_by, own_labels
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec import container_owners
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.read_container_owners import read_taken_over
 
@@ -18,6 +19,11 @@ from ..services.test_whole_entries import FULL, WEB, Swarm
 def test_the_labels_of_a_node():
     record = '{"disk": "ac8d8342", "zone": "ac8d8342"}'
     assert own_labels({"io.meshwork.swarm.labels": record, "zone": "a", "disk": "changed", "rack": "a"}) == {"zone": "a"}
+
+
+def test_the_labels_from_beside_a_playbook():
+    labels = {"io.meshwork.swarm.labels": '{"io.meshwork.swarm.folder": "plays", "zone": "ac8d8342"}', "zone": "a"}
+    assert (own_labels(labels), left_by({}, labels, Place())) == ({"zone": "a"}, "plays")
 
 
 def test_a_part_of_a_stack(run_module):

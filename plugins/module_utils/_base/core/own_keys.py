@@ -9,11 +9,39 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 Settings = Mapping[str, Any]
 Record = Mapping[str, Any]
 """The shape of the settings, with a digest in place of each value, since values can be credentials."""
+FOLDER = "io.meshwork.swarm.folder"
+"""The name in a record that has the `folder` of its keys. Those from beside the inventory have none."""
+
+
+class Place(NamedTuple):
+    """Where a run has its keys from. Ansible gives the group_vars and host_vars beside a playbook only to the playbooks in that folder."""
+
+    folder: str = ""
+    """The folder of a playbook whose variables give the keys. Empty if they are from beside the inventory."""
+    read: str = ""
+    """The folder of a playbook whose variables the run has, even if the last line with keys is gone there."""
+
+    def sees_lines_of(self, record: Record) -> bool:
+        """Return whether the run would have the lines of the recorded keys, so that a missing one was deleted."""
+        return folder_of(record) in (self.folder, self.read or self.folder)
+
+
+BESIDE_INVENTORY = Place()
+
+
+def folder_of(record: Record) -> str:
+    """Return the `folder` of the run that has set the keys."""
+    return str(record.get(FOLDER, ""))
+
+
+def with_folder(record: Record, folder: str) -> Record:
+    """Return a record that names the folder of its keys."""
+    return {**record, FOLDER: folder} if record and folder else record
 
 
 def record_of(settings: Settings) -> dict[str, Any]:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -13,6 +14,7 @@ from typing import Any
 from ..._base.core.engine_changes import CALLS_PRESENT_MANAGERS
 from ..._base.core.errors import InvalidEntry, about
 from ..._base.core.item import Item
+from ..._base.core.own_keys import Place
 from ..._base.core.plan import Call, Plan, Problem, Step, Wait
 from ..._base.core.table import Difference, differences, merged, read, write
 from ..membership.model import majority
@@ -33,7 +35,7 @@ from .model import (
     ready,
     running_tasks,
 )
-from .own_labels import RECORD, of_others, stored_record, without_record
+from .own_labels import PLACE, RECORD, left_by, of_others, stored_record, without_record
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -282,17 +284,21 @@ def _removal(node: Item, forced: bool) -> list[Step]:
 
 
 def _values(values: Mapping[str, Any], node: Item, requested: RequestedNodes) -> dict[str, Any]:
-    result = dict(values)
-    if "labels" in result:
-        # a request with a record has all labels of the inventory
-        current = of_others(node.values["labels"]) if RECORD in result["labels"] else node.values["labels"]
-        kept = {name: value for name, value in current.items() if requested.merge_labels or name.startswith((DATA_LABELS, RECORD))}
-        result["labels"] = {**kept, **result["labels"]}
-        for name in requested.removed_labels.get(node.id, ()):
-            del result["labels"][name]
-        if RECORD in values["labels"] and RECORD in result["labels"]:
-            result["labels"][RECORD] = stored_record(result["labels"], node.values["labels"])
-    return result
+    if "labels" not in values:
+        return dict(values)
+    labels, current = dict(values["labels"]), node.values["labels"]
+    removed = set(requested.removed_labels.get(node.id, ()))
+    place = Place(*json.loads(labels.pop(PLACE, "[]")))
+    if RECORD in labels and left_by(labels, current, place) is not None:
+        del labels[RECORD]
+        removed.discard(RECORD)
+    # a request with a record has all labels of the inventory
+    others = of_others(current) if RECORD in labels else current
+    kept = {name: value for name, value in others.items() if requested.merge_labels or name.startswith((DATA_LABELS, RECORD))}
+    result = {name: value for name, value in {**kept, **labels}.items() if name not in removed}
+    if RECORD in labels and RECORD in result:
+        result[RECORD] = stored_record(result, current, place.folder)
+    return {**values, "labels": result}
 
 
 def _unknown(item: Item, found: Nodes) -> Problem:

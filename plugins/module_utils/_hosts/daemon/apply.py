@@ -18,7 +18,7 @@ from ..._base.core.context import HostContext
 from ..._base.core.engine_changes import EngineVersion
 from ..._base.core.errors import CommandFailed
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.own_keys import Record, own_settings
+from ..._base.core.own_keys import Place, Record, own_settings
 from ..._base.core.plan import Plan, Step
 from ..._base.core.venv import POINTER
 from ..._base.core.work import Reconciliation
@@ -67,8 +67,10 @@ class DaemonWork(Reconciliation[Daemon]):
         self._role = None if context.role is None else parse_role(context.role, context.installed)
         self._swarm = SwarmEngines(**(context.role or {}).get("_swarm", {}))
         self._listed = (context.role or {}).get("_listed")
+        self._place = Place(*(context.role or {}).get("_place", ()))
         self._first_file: str = (context.role or {}).get("_first_file", "")
         self._left_keys: Sequence[str] = ()
+        self._left_by: str | None = None
         self._given = params["settings"]
         self._needs = context.needs
         self._bridges = context.bridges
@@ -153,9 +155,9 @@ class DaemonWork(Reconciliation[Daemon]):
         # a variable of the unit can choose another log driver, and so can a script that the unit starts
         flags = process_arguments(self._host, pid) if pid else ()
         is_new = self.requested.swarm and bool(flags or not has_variables) and (not is_member or self._takes_over(current, record))
-        found = role_settings(self._given, current, record, (*arguments, *flags), listed=self._listed, is_new=is_new)
+        found = role_settings(self._given, current, record, (*arguments, *flags), listed=self._listed, is_new=is_new, place=self._place)
         self.requested = replace(self.requested, settings=found.settings, record=found.record)
-        self._left_keys = found.left
+        self._left_keys, self._left_by = found.left, found.left_by
         if is_member:
             return found.limit if "log-opts" not in current else {}
         return found.limit if found.limit and (self._role.restart == "never" or read_containers(self._host, folder)) else {}
@@ -310,6 +312,7 @@ class DaemonWork(Reconciliation[Daemon]):
             "saved_availability": state.saved_availability,
             "saved_node_id": state.saved_node_id,
             **({"_left_keys": list(self._left_keys)} if self._left_keys else {}),
+            **({"_left_by": self._left_by} if self._left_by is not None else {}),
             **(role_results(self._role, state) if self._role else {}),
         }
 

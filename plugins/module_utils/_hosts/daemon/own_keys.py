@@ -10,7 +10,17 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.own_keys import Record, left_keys, own_settings, record_of, with_removals
+from ..._base.core.own_keys import (
+    BESIDE_INVENTORY,
+    Place,
+    Record,
+    folder_of,
+    left_keys,
+    own_settings,
+    record_of,
+    with_folder,
+    with_removals,
+)
 from .config_file import Settings
 from .model import flag_keys, merge
 
@@ -61,29 +71,42 @@ def overlaid(first: Settings, second: Settings) -> dict[str, Any]:
 class RoleSettings(NamedTuple):
     """What the role requests, the part of it that is the limit of the logs, and the record of our keys in it.
 
-    `left` names those of them that stay without a line.
+    `left` names those of them that stay without a line. If they stay because another place has set them, `left_by` is its folder.
     """
 
     settings: Settings
     limit: Settings
     record: Record
     left: Sequence[str]
+    left_by: str | None
 
 
 def role_settings(
-    given: Settings, current: Settings, record: Record, arguments: Sequence[str], *, listed: Record | None, is_new: bool
+    given: Settings,
+    current: Settings,
+    record: Record,
+    arguments: Sequence[str],
+    *,
+    listed: Record | None,
+    is_new: bool,
+    place: Place = BESIDE_INVENTORY,
 ) -> RoleSettings:
     """Return what the role requests for the settings that it was `given`. `listed` is the record of those that the inventory has.
 
-    Without it, the settings are only merged: no key goes, and none becomes ours.
+    Without it, the settings are only merged: no key goes, and none becomes ours. So are those of a `place` that lacks a key of another one.
     """
     own = own_settings(current, record)
+    left = left_keys(given, without_log_limit(own, current))
+    left_by = None
+    if left and listed is not None and not place.sees_lines_of(record):
+        listed, left_by = None, folder_of(record)
     requested = overlaid(_staying(own, given, current), given) if listed is None else given
     limit = log_limit(requested, own, current, arguments, is_new)
     settings = with_removals(overlaid(limit, requested), own, current)
-    ours = overlaid(record_of(limit), record if listed is None else listed)
-    left = left_keys(given, without_log_limit(own, current)) if listed is None else []
-    return RoleSettings(settings, limit, record_of(own_settings(settings, ours)), left)
+    ours = record_of(own_settings(settings, overlaid(record_of(limit), record if listed is None else listed)))
+    if listed is None:
+        return RoleSettings(settings, limit, with_folder(ours, folder_of(record)), left, left_by)
+    return RoleSettings(settings, limit, with_folder(ours, place.folder if listed else ""), [], None)
 
 
 def _staying(own: Settings, given: Settings, current: Settings) -> Settings:

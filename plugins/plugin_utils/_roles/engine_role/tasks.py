@@ -16,7 +16,8 @@ from ....module_utils._hosts.daemon.role import VARIABLES
 from ....module_utils._hosts.settings.files import SYSCTL_FILE
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._members.rolling_restart import DRAINED
-from ..._model.removals import with_kept
+from ..._model.owners import place_of_keys
+from ..._model.removals import left_note, with_kept, with_warnings
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import ENGINE_CONFIG
@@ -55,8 +56,11 @@ def find_waiting_engines(run: Run) -> Json:
 
 
 def _with_kept_keys(run: Run, result: Json) -> Json:
-    """Add the fault for the keys that the role may not remove."""
-    return with_kept(run.own, result, [f"daemon.json key {key}" for key in result.get("_left_keys", ())])
+    """Add the fault or the warning for the keys that the role may not remove."""
+    left = [f"daemon.json key {key}" for key in result.get("_left_keys", ())]
+    if "_left_by" in result:
+        return with_warnings(result, [left_note([f"{key} on {run.host}" for key in left], result["_left_by"])])
+    return with_kept(run.own, result, left)
 
 
 @module_task(without_plan=_with_kept_keys, after=after_engine)
@@ -66,6 +70,8 @@ def configure_engine(run: Run) -> Json:
     listed = keys_of_inventory(run, run.host, "engine_daemon")
     if listed is not None:
         role["_listed"] = record_of(listed)
+        if any(place := place_of_keys(run.own, "engine_daemon")):
+            role["_place"] = list(place)
     # `run.check_mode` is also true for the plan of a real run
     if run.own.raw.get("ansible_check_mode") and run.own.value("engine_users") and run.has_own_plays():
         role["_users_can_follow"] = True

@@ -9,8 +9,9 @@ from ....module_utils._base.core.table import Json
 from ....module_utils._base.core.wording import list_names
 from ....module_utils._cluster.membership.problems import LEAVE
 from ....module_utils._cluster.nodes.model import DATA_LABELS
-from ....module_utils._cluster.nodes.own_labels import own_labels, with_record, without_record
-from ..._model.removals import with_kept
+from ....module_utils._cluster.nodes.own_labels import left_by, own_labels, with_record, without_record
+from ..._model.owners import place_of_keys
+from ..._model.removals import left_note, with_kept, with_warnings
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
@@ -65,9 +66,17 @@ def left_labels(run: Run, host: str) -> list[str]:
     labels, own = listed_node(run, host).get("labels") or {}, run.site[host]
     if run.own.value("nodes_merge_labels") or not _has_labels(own):
         left = left_keys(own.nodes_labels, own_labels(labels))
-        return left if left and _listed_labels(run, host) is None else []
+        return left if left and (_listed_labels(run, host) is None or _left_by(run, host) is not None) else []
     others = {name: value for name, value in without_record(labels).items() if not name.startswith(DATA_LABELS)}
     return left_keys(own.nodes_labels, others) if run.removal_obstacle else []
+
+
+def _left_by(run: Run, host: str) -> str | None:
+    """Return the folder of the other place whose labels a node keeps. None if it keeps none for this reason."""
+    if _listed_labels(run, host) is None:
+        return None
+    own = run.site[host]
+    return left_by(own.nodes_labels, listed_node(run, host).get("labels") or {}, place_of_keys(own, "nodes_labels"))
 
 
 def _has_labels(own: Variables) -> bool:
@@ -79,10 +88,19 @@ def _listed_labels(run: Run, host: str) -> Json | None:
 
 
 def _with_kept_labels(run: Run, result: Json) -> Json:
-    """Add the fault for the labels that the role may not remove."""
+    """Add the fault or the warnings for the labels that the role may not remove."""
     if not run.removal_obstacle:
-        return result
+        return with_warnings(result, label_notes(run))
     return with_kept(run.own, result, [f"label {label} on {host}" for host in run.active for label in left_labels(run, host)])
+
+
+def label_notes(run: Run) -> list[str]:
+    """Return a note for each other place whose labels the nodes keep."""
+    left: dict[str, list[str]] = {}
+    for host in run.active:
+        if (folder := _left_by(run, host)) is not None:
+            left.setdefault(folder, []).extend(f"label {label} on {host}" for label in left_labels(run, host))
+    return [left_note(labels, folder) for folder, labels in left.items()]
 
 
 @module_task(without_plan=_with_kept_labels)
@@ -97,7 +115,7 @@ def update_nodes(run: Run) -> Json:
         entry = {"id": run.info_of(name)["membership"]["node_id"], "name": name}
         listed = _listed_labels(run, name)
         if listed is not None:
-            entry["labels"] = {**own.nodes_labels, **with_record(listed)}
+            entry["labels"] = {**own.nodes_labels, **with_record(listed, place_of_keys(own, "nodes_labels"))}
         elif _has_labels(own):
             entry["labels"] = own.nodes_labels
         if own.nodes_availability:

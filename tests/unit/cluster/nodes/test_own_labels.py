@@ -4,6 +4,7 @@
 """A label that the inventory has set goes with its line. Those of others stay."""
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import Place
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import RECORD, with_record
 from fakes.engine import FakeEngine
@@ -66,3 +67,27 @@ def test_the_exact_labels_of_adopt_leave_the_record_alone(label):
 def test_a_damaged_record_removes_nothing(label):
     label({RECORD: "zone"})
     assert label(with_record({}))[0] == {"old": "1", "zone": "a"}
+
+
+PLAYS = Place("plays", "plays")
+
+
+@pytest.mark.parametrize("other", [Place(), Place("", "other"), Place("other", "other")])
+def test_a_run_that_does_not_read_the_folder_of_a_label_keeps_it(label, other):
+    labels, _steps = label(with_record({"disk": "ssd"}, PLAYS))
+    assert set(labels) == {"old", "zone", "disk", RECORD}
+    assert label(with_record({}, other)) == (labels, "")
+    assert label(with_record({"gpu": "yes"}, other))[0] == {**labels, "gpu": "yes"}
+    assert label(with_record({"disk": None}, other))[0] == {"old": "1", "zone": "a", "gpu": "yes"}
+
+
+def test_a_label_goes_if_its_folder_no_longer_has_the_variable(label):
+    label(with_record({"disk": "ssd"}, PLAYS))
+    assert label(with_record({}, Place("", "plays")))[0] == {"old": "1", "zone": "a"}
+
+
+def test_moved_labels_change_their_record_once(label):
+    for place in (Place(), PLAYS, Place()):
+        labels, steps = label(with_record({"zone": "a"}, place))
+        assert steps.startswith("record which labels") and ("plays" in labels[RECORD]) == (place == PLAYS)
+        assert label(with_record({"zone": "a"}, place)) == (labels, "")

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import record_of
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import BESIDE_INVENTORY, Place, record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon import apply
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.apply_start import RolledBack
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.config_file import DEFAULT_FILE, STATE
@@ -31,12 +31,12 @@ class File:
     def __init__(self, settings=None, arguments=()):
         self.settings, self.text, self.arguments = settings or {}, None, arguments
 
-    def run(self, given, is_new=False, is_whole=True):
+    def run(self, given, is_new=False, is_whole=True, place=BESIDE_INVENTORY):
         states = []
         for _each in ("run", "second run"):
             record = read_record(self.text)
             listed = record_of(given) if is_whole else None
-            requested = role_settings(given, self.settings, record, self.arguments, listed=listed, is_new=is_new)
+            requested = role_settings(given, self.settings, record, self.arguments, listed=listed, is_new=is_new, place=place)
             self.settings, self.text = merge(self.settings, requested.settings), record_text(requested.record, {})
             states.append((self.settings, self.text))
         assert states[0] == states[1]
@@ -71,6 +71,23 @@ def test_our_keys_that_stay_without_a_line_have_names():
     file.run({"debug": True, "features": {"cdi": True, "buildkit": True}}, is_new=True)
     merged = role_settings({"features": {"cdi": True}}, file.settings, read_record(file.text), (), listed=None, is_new=False)
     assert sorted(merged.left) == ["debug", "features.buildkit"]
+
+
+def test_a_run_that_does_not_read_the_folder_of_a_key_keeps_and_names_it():
+    file = File()
+    settings = file.run({"features": {"cdi": True, "buildkit": True}}, place=Place("plays", "plays"))
+    text, fewer = file.text, {"features": {"cdi": True}}
+    assert (file.run(fewer), file.run({}, is_whole=False), file.text) == (settings, settings, text)
+    found = role_settings(fewer, settings, read_record(text), (), listed=record_of(fewer), is_new=False)
+    assert (found.left, found.left_by) == (["features.buildkit"], "plays")
+    assert file.run(fewer, place=Place("", "plays")) == fewer
+
+
+def test_null_removes_the_key_of_another_folder_and_the_limit_of_the_logs_has_no_folder():
+    file = File()
+    file.run({"debug": True}, is_new=True, place=Place("plays", "plays"))
+    assert file.run({"debug": None}) == LIMITED and read_record(file.text) == record_of(LIMITED)
+    assert file.run({}, place=Place("plays", "plays")) == LIMITED and read_record(file.text) == record_of(LIMITED)
 
 
 def test_site_keeps_the_key_of_a_role_call():

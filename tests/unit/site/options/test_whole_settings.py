@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 from ansible.template import trust_as_template as template
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.takeover import Definer
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.owner_names import owner_of_file
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._inventory.owner_names import folder_of_file, folder_of_playbook, owner_of_file
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.nodes_role.tasks import update_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import services_options
@@ -139,6 +139,30 @@ def test_an_owner_has_the_same_name_wherever_its_project_is(tmp_path, monkeypatc
         "ansible_parent_role_paths": [f"{tmp_path}/requirements_roles/blog"],
     }
     assert owner_of_file(str(project / file), variables) == owner
+
+
+@pytest.mark.parametrize(
+    ("folder", "name"), [("plays/web", "plays/web"), (".", "."), ("inventory", ""), ("linked", ""), ("without_variables", "")]
+)
+def test_the_folder_of_a_playbook_counts_if_it_has_its_own_variables(tmp_path, folder, name):
+    for each in (".git", "group_vars", "inventory/group_vars", "plays/web/group_vars", "linked", "without_variables"):
+        (tmp_path / each).mkdir(parents=True)
+    (tmp_path / "linked/group_vars").symlink_to("../inventory/group_vars")
+    variables = {"ansible_inventory_sources": [str(tmp_path / "inventory/hosts.yml")], "playbook_dir": str(tmp_path / folder)}
+    assert folder_of_playbook(variables) == name
+    if folder != "without_variables":
+        assert folder_of_file(str(tmp_path / folder / "group_vars/swarm/labels.yml"), variables) == name
+
+
+@pytest.mark.parametrize("value", ["{{ {'mtu': 1400} | combine(more | default({})) }}", {"features": "{{ more | default(omit) }}"}])
+def test_keys_that_a_template_takes_from_beside_the_playbook_have_its_folder(tmp_path, monkeypatch, value):
+    (tmp_path / ".git").mkdir()
+    monkeypatch.chdir(tmp_path)
+    inventory = written_in("inventory/group_vars/all.yml", {"engine_daemon": value})
+    beside = written_in("plays/group_vars/all.yml", {"more": {"debug": True}})
+    sources = {"ansible_inventory_sources": ["inventory/hosts.yml"]}
+    assert configure_engine(run_with({**inventory, **beside}, sources, True))["_role"]["_place"] == ["plays", ""]
+    assert "_place" not in configure_engine(run_with({**inventory, "more": {}}, sources, True))["_role"]
 
 
 def run_with(inventory, others, in_site):
