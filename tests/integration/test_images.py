@@ -46,7 +46,7 @@ def shop(cluster: Machines) -> Iterator[Machines]:
 
 def test_a_new_build_with_the_same_tag_is_copied_and_updates_the_service(shop: Machines, ansible: Ansible) -> None:
     first = build(shop, "one")
-    assert deploy(shop, ansible).of("services")
+    assert deploy(shop, ansible).planned("services")
     assert shop.inspect("service", "story-shop")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] == first
     assert versions(shop) == {"one"}
     assert deploy(shop, ansible).plan["changes"] == []
