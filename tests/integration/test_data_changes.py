@@ -70,6 +70,7 @@ def ledger(cluster, ansible, tmp_path_factory):
     ansible.playbook("site.yml", "--tags", "engine", "-e", mirror).succeeded()
     yield Ledger(cluster, ansible, tmp_path_factory.mktemp("ledger"))
     remove(cluster)
+    ansible.playbook(*registry.REMOVE_MIRROR).succeeded()
 
 
 def share_repository(cluster):

@@ -42,7 +42,7 @@ def swarm(cluster: Machines, ansible: Ansible) -> Iterator[Machines]:
         yield cluster
     finally:
         cluster.shell(cluster.manager, "docker stack rm proxy shop")
-        cluster.everywhere("rm -f /etc/docker/daemon.json; systemctl reload docker")
+        ansible.playbook(*registry.REMOVE_MIRROR).succeeded()
 
 
 def test_with_lbswarm_an_update_and_a_reboot_lose_no_request(swarm: Machines, ansible: Ansible, figures: list[str]) -> None:

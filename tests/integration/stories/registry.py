@@ -9,6 +9,8 @@ from .machines import LAB, Machines, run
 
 MIRROR = "http://10.97.0.1:5000"
 """The registry, for `registry-mirrors` in engine_daemon."""
+REMOVE_MIRROR = ("site.yml", "--tags", "engine", "-e", '{"engine_daemon": {"registry-mirrors": null}}')
+"""The run that leaves daemon.json as the shared cluster has it."""
 PROGRAMS = os.environ.get("LAB_PROGRAMS", "")
 """The folder with the programs that Debian does not have."""
 
