@@ -124,6 +124,16 @@ def _path_beside(home: Path, file: Path) -> Path:
     return read.joinpath(*below or [entry]) if read.is_dir() else read
 
 
+def is_imported(inventory: LoadedInventory, file: Path, names: Collection[str]) -> bool:
+    """Return whether the inventory itself has the values of these variables of a file. AWX copies them into its own inventory."""
+    given = [each.vars for each in (*inventory.groups.values(), *inventory.hosts.values())]
+    with suppress(AnsibleError):
+        content = inventory.loader.load_from_file(str(file), cache="none", unsafe=True)
+        if isinstance(content, Mapping):
+            return all(any(name in own and own[name] == content.get(name) for own in given) for name in names)
+    return False
+
+
 def variables_of_files(inventory: LoadedInventory, others: Sequence[Path]) -> Iterator[Mapping[str, Any]]:
     """Yield the variables of each group and host, of each file beside the inventory, and of the `others`."""
     yield from (each.vars for each in (*inventory.groups.values(), *inventory.hosts.values()))

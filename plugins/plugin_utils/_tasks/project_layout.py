@@ -12,7 +12,7 @@ from typing import Any
 from ansible import context
 
 from ...module_utils._base.core.errors import SwarmError
-from .._inventory.read_unused import files_beside, variables_of_files
+from .._inventory.read_unused import files_beside, is_imported, variables_of_files
 from .._inventory.source import short_path
 from .._inventory.template_names import referenced_names
 from .._model.variables import FOREIGN_VALUES, IGNORED
@@ -80,7 +80,8 @@ def _unread_files(inventory: LoadedInventory, variables: Mapping[str, Any]) -> l
     sources = list(variables_of_files(inventory, [file for file, _target, _own in files]))
     names = our_names().difference(FOREIGN_VALUES, [IGNORED], _ignored([variables, *sources]))
     names = _with_those_of_templates(names, sources)
-    return [(short_path(str(file)), short_path(os.path.abspath(target))) for file, target, own in files if own & names]
+    unread = [(file, target) for file, target, own in files if own & names and not is_imported(inventory, file, own & names)]
+    return [(short_path(str(file)), short_path(os.path.abspath(target))) for file, target in unread]
 
 
 def _ignored(sources: Sequence[Mapping[str, Any]]) -> set[str]:

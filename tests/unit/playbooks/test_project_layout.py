@@ -98,3 +98,10 @@ def test_the_role_site_advises_the_own_playbook_and_the_groups_of_its_play(play,
     assert "Update w1 as soon as possible: ansible-playbook -i " in done.text, done.output
     assert "hosts.json site.yml" in done.text
     assert "meshwork.swarm.verify -e swarm_managers_group=bosses" in done.text
+
+
+@pytest.mark.parametrize(("imported", "code"), [({"zone": "a"}, 0), ({"zone": "b"}, 2)])
+def test_a_file_is_not_missed_if_the_inventory_has_its_values_as_after_an_import_into_awx(play, project, imported, code):
+    project({"host_vars/m1.yml": "swarm_labels: {zone: a}\nntp_servers: [a]"})
+    done = play("validate", {"m1": Node("manager", variables={"swarm_labels": imported})})
+    assert (done.returncode, "host_vars/m1.yml: it has variables" in done.text) == (code, bool(code)), done.output
