@@ -17,7 +17,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.utils.display import Display
 
 from ...module_utils._base.core.table import Json
-from ...module_utils._site.model import FIRST_ANSWERS, PLAN, UNLOCK
+from ...module_utils._site.model import CHECKS, FIRST_ANSWERS, PLAN, REPORT, UNLOCK
 from .._runtime.ansible_internals import COLLECTION
 from .._runtime.interpreter import execute_module
 from .._runtime.messages import without_causes
@@ -45,11 +45,17 @@ def send(action: Any, variables: Mapping[str, Any], runs: Sequence[ModuleRun], i
 
     The module `_phases` has the source of all others, which is up to ten times as much to send. So a single module runs as itself.
     """
+
+    def execute(module: str, options: Json, background: bool = False) -> Any:
+        if all(name in (PLAN, REPORT, CHECKS, UNLOCK) for name, _options in runs):
+            return execute_module(action, COLLECTION + module, options, variables, background)
+        # the Python that has read the host before the role engine lacks the libraries of the other modules
+        return action._execute_module(COLLECTION + module, dict(options), task_vars=variables, wrap_async=background)
+
     name, options = runs[0]
     if len(runs) == 1 and name not in (PLAN, FIRST_ANSWERS, UNLOCK):
-        return [execute_module(action, COLLECTION + name, options, variables, in_background)]
-    modules = [{"name": name, "options": options} for name, options in runs]
-    result = execute_module(action, f"{COLLECTION}_phases", {"modules": modules}, variables)
+        return [execute(name, options, in_background)]
+    result = execute("_phases", {"modules": [{"name": name, "options": options} for name, options in runs]})
     if "outcomes" not in result:
         return [{**result, "failed": True, "msg": result.get("msg") or CRASHED}]
     first, *later = result["outcomes"]

@@ -147,3 +147,17 @@ def test_the_same_log_is_shown_once(monkeypatch: pytest.MonkeyPatch) -> None:
     runs = Runs(monkeypatch, [unfinished(0, logs=logs), {**DONE, "failed": True, "logs": logs}])
     runs(swarm_task_logs=True)
     assert runs.shown == ["web: a task has exited, or fails its check. Its log ends with:\n  | no database", LINES[0]["web"]]
+
+
+@pytest.mark.parametrize(("names", "python"), [(["host", "gwbridge"], "/opt/venv/bin/python"), (["_host_plan"], "/usr/bin/python3")])
+def test_only_the_plan_uses_the_python_that_has_read_a_host_before_its_own_existed(names: list[str], python: str) -> None:
+    used = []
+
+    def execute(_module: str, _options: Any, task_vars: Any, **_more: Any) -> dict[str, Any]:
+        used.append(task_vars["ansible_python_interpreter"])
+        return {"outcomes": [{} for _name in names]}
+
+    action = SimpleNamespace(_execute_module=execute, _task=SimpleNamespace(delegate_to=None))
+    variables = {"ansible_python_interpreter": "/opt/venv/bin/python", "live_manager_info": {"_python": "/usr/bin/python3"}}
+    module_runs.send(action, variables, [(name, {}) for name in names])
+    assert used == [python]
