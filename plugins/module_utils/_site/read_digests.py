@@ -47,7 +47,9 @@ def step_digests(module: str, options: Mapping[str, Any], work: Reconciliation[A
     registries = options.get("registries") or ()
     unshown: Mapping[str, Any] = {"registries": [_without_password(entry) for entry in registries]}
     if module == "daemon_config":
-        unshown = options
+        # only the run with --check has this one, and its plan must approve the real run
+        role = {name: value for name, value in options.get("_role", {}).items() if name != "_users_can_follow"}
+        unshown = {**options, "_role": role}
     # a step of a secret names its object, and not its entry. So all entries can be shared
     shared_text, hides_shared = _text(shared), _hides(shared)
     found = []

@@ -19,6 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan_
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.read_offer import DPKG_STATUS, VERSION_LOCKS
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.role import Role, parse_role
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.upgrade import plan_upgrade
+from ansible_collections.meshwork.swarm.plugins.module_utils._site import read_digests
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.engine_role.tasks import configure_engine
 from fakes.site import report, run_of
 
@@ -157,3 +158,16 @@ def test_only_a_check_of_an_own_playbook_can_lack_a_user(checks: bool, has_own_p
     variables = {"engine_users": ["deploy"], "ansible_check_mode": checks, "live_manager_info": report(1, "manager")}
     run = run_of({"m1": variables}, check_mode=True, has_own_plays=lambda: has_own_plays)
     assert parse_role(configure_engine(run)["_role"]).users_can_follow is can_follow
+
+
+def test_a_plan_from_check_mode_approves_the_real_run_of_an_own_playbook(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(read_digests, "_read_key", lambda _engine: b"key")
+    plan = planned(running(users={"deploy": False}), users=["deploy"])
+
+    def digests(is_check: bool) -> list[dict[str, Any]]:
+        variables = {"engine_users": ["deploy"], "ansible_check_mode": is_check, "live_manager_info": report(1, "manager")}
+        options = configure_engine(run_of({"m1": variables}, planning=True, has_own_plays=lambda: True))
+        work: Any = SimpleNamespace(show=lambda _state: {})
+        return read_digests.step_digests("daemon_config", options, work, plan, None)
+
+    assert digests(True) == digests(False) != []
