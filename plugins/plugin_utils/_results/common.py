@@ -51,6 +51,7 @@ class Report(Registered, total=False):
     _releases: Json
     _volumes: list[str]
     _databases: dict[str, str]
+    _service_names: list[str]
     _with_state: list[Json]
     _assumed: bool
     """validate assumes a new host, and does not know what else the real swarm has."""

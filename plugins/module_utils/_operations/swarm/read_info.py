@@ -88,7 +88,7 @@ def read_engine(params: Mapping[str, Any], listeners: OpenPorts | None = None) -
         cluster[DATA] = read_bound_services(engine)
     if PORTS in gather and cluster["membership"]["live_manager"]:
         cluster.update(read_published(engine))
-        cluster["_with_state"] = read_services_with_state(engine)
+        cluster.update(read_services_with_state(engine))
     if PORTS in gather:
         cluster["_limits"] = read_limits(Host())
         cluster["_volumes"] = read_volume_names(engine)
@@ -132,8 +132,8 @@ def info_options() -> dict[str, Any]:
     }
 
 
-def read_services_with_state(engine: Engine) -> list[Json]:
-    """List the services with local data, and the others of their stacks. A new entry can be one of them under a new name."""
+def read_services_with_state(engine: Engine) -> Json:
+    """List the names of all services, and those with local data with the others of their stacks. A new entry can be one of these."""
     listed = []
     for service in engine.get("/services") or ():
         spec = service["Spec"]
@@ -144,7 +144,8 @@ def read_services_with_state(engine: Engine) -> list[Json]:
         found["runs"] = bool(dig(spec, _REPLICAS)) or "Global" in (spec.get("Mode") or {})
         listed.append(found)
     stacks = {found["stack"] for found in listed if found["sources"]} - {""}
-    return [found for found in listed if found["sources"] or found["stack"] in stacks]
+    with_state = [found for found in listed if found["sources"] or found["stack"] in stacks]
+    return {"_service_names": [found["name"] for found in listed], "_with_state": with_state}
 
 
 def read_bound_services(engine: Engine) -> list[Json]:

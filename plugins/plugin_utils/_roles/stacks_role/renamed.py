@@ -68,7 +68,7 @@ def renamed_services(run: Run, services: Sequence[Json]) -> Iterator[str]:
 
 
 def _new(run: Run, services: Sequence[Json]) -> list[Json]:
-    existing = names(run.info_of(run.live_manager)["_with_state"])
+    existing = set(run.info_of(run.live_manager).get("_service_names", ()))
     return [service for service in present(services) if service.get("image") and service["name"] not in existing]
 
 

@@ -5,12 +5,15 @@
 """What only the plans of all hosts together show about the first start of a service."""
 
 import pytest
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
+from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.homes import UNREAD
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import container_databases
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import volume_nodes
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.stacks_role.renamed import renamed_services, renamed_stacks
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.volumes_role.folders import empty_folders
+from fakes.engine import FakeEngine
 from fakes.site import report, run_of
 
 
@@ -97,6 +100,26 @@ def test_a_new_name_does_not_change_the_volume_of_a_template():
     services = [{"name": "pg", "image": "postgres:17", "mounts": [{"source": source, "target": "/var/lib/postgresql/data"}]}]
     (problem,) = renamed_services(run_of(with_state("db", [source])), services)
     assert "service pg" in problem and "write db in place of the template" in problem
+
+
+def test_a_stack_that_runs_gets_its_first_volume_beside_a_stack_of_the_same_file(run_module, tmp_path):
+    engine = FakeEngine()
+    run_module("cluster", engine, {})
+    for stack, mounts in (("live", [{"Type": "volume", "Source": "live_db", "Target": "/data"}]), ("test", [])):
+        template = {"ContainerSpec": {"Image": "wiki:1", "Mounts": mounts}}
+        spec = {"Name": f"{stack}_db", "Labels": {STACK_LABEL: stack}, "TaskTemplate": template, "Mode": {"Replicated": {"Replicas": 1}}}
+        engine.do(Call("POST", "/services/create", body=spec))
+    swarm = hosts()
+    read = run_module("cluster_info", engine, {"gather": ["_ports"]})
+    swarm["m1"]["live_manager_info"].update({name: value for name, value in read.items() if name.startswith("_")})
+    file = tmp_path / "wiki.yml"
+    file.write_text("services: {db: {image: 'wiki:1', volumes: ['db:/data']}}\nvolumes: {db: {}}\n")
+
+    def problems(name):
+        return list(renamed_stacks(run_of(swarm, common={"swarm_stacks": [{"name": name, "files": [str(file)]}]})))
+
+    assert problems("test") == []
+    assert problems("renamed")
 
 
 @pytest.mark.parametrize(("worker", "expected"), [({"msg": "No route to host"}, {"_volume_nodes": {UNREAD: ["n2"]}}), ({}, {})])
