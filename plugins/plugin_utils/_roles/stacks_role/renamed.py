@@ -54,7 +54,8 @@ def renamed_services(run: Run, services: Sequence[Json]) -> Iterator[str]:
                 if data.source not in old["sources"]:
                     continue
                 name = f"stack {old['stack']}" if old["stack"] else f"service {old['name']}"
-                if ".Service.Name" in data.source and not old["stack"] and old["name"] not in label_entries(spec, ABANDON_LABEL):
+                can_be_renamed = not old["stack"] and old["team"] in ("", service.get("team"))
+                if ".Service.Name" in data.source and can_be_renamed and old["name"] not in label_entries(spec, ABANDON_LABEL):
                     reason = f"its {data} is a new one, while {name} has the same mount and no entry"
                     fix = f"To keep the data, write {old['name']} in place of the template. Otherwise, add the service label"
                     yield str(Problem(f"service {service['name']}", reason, f"{fix} {ABANDON_LABEL}={old['name']}"))

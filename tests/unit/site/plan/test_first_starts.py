@@ -102,6 +102,13 @@ def test_a_new_name_does_not_change_the_volume_of_a_template():
     assert "service pg" in problem and "write db in place of the template" in problem
 
 
+def test_the_volume_of_a_template_is_not_that_of_another_team():
+    source = "{{.Service.Name}}-data"
+    services = [{"name": "wiki", "image": "wiki:1", "team": "docs", "mounts": [{"source": source, "target": "/data"}]}]
+    assert list(renamed_services(run_of(with_state("db", [source], team="shop")), services)) == []
+    assert list(renamed_services(run_of(with_state("db", [source], team="docs")), services))
+
+
 def test_a_stack_that_runs_gets_its_first_volume_beside_a_stack_of_the_same_file(run_module, tmp_path):
     engine = FakeEngine()
     run_module("cluster", engine, {})
