@@ -23,9 +23,12 @@ def without_docker(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def result_of(module: str, entry: dict[str, Any], **variables: Any) -> dict[str, Any]:
-    action = Mock(_task=Mock(action=f"meshwork.swarm.{module}", args={module: [entry]}, delegate_to=None))
-    action._execute_module = lambda _name, options, **_others: {"plans": read.plan_modules(options["plans"])}
-    return _before_install.run_or_plan(action, {**NEW_HOST, **variables}, lambda: FAILED)
+    def plan(_name: str, options: dict[str, Any], **_others: Any) -> dict[str, Any]:
+        (call,) = options["modules"]
+        return {"outcomes": [{"plans": read.plan_modules(call["options"]["plans"])}]}
+
+    action = Mock(_task=Mock(delegate_to=None), _execute_module=plan)
+    return _before_install.run_or_plan(action, {**NEW_HOST, **variables}, (module, {module: [entry]}), lambda _options: FAILED)
 
 
 @pytest.mark.parametrize(("module", "options"), [("networks", {}), ("services", {"image": "web:1", "networks": [{"name": "back"}]})])
