@@ -15,7 +15,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.table im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.phases import BY_NAME, Phase
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.checks_role.early_checks import keep_baseline
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.ansible_internals import COLLECTION, without_log
-from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import our_roles, readable
+from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.output import readable
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.results import merge_results
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._runtime.this_run import COMMON_TIMEOUT, end_with_ansible, timeout_name
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._stacks.request import ModuleRun
@@ -86,12 +86,12 @@ class ActionModule(ActionBase):
             outcomes = modules.run_release([*calls, *later])
         if len(outcomes) > len(calls):
             keep_baseline(outcomes.pop().get("baseline"))
-        if outcomes[-1].get("failed"):
+        phase, _own = needed[len(outcomes) - 1]
+        # the task of a list with the services has their name
+        if outcomes[-1].get("failed") and len(phases) > 1 and phase.name != "services":
             # a process that has died does not say in which phase
-            failed = needed if "module_stderr" in outcomes[-1] else [needed[len(outcomes) - 1]]
-            roles = list(dict.fromkeys(phase.role for phase, _own in failed))
-            if roles != our_roles(variables)[:1]:
-                outcomes[-1]["msg"] = f"In the phase {' or '.join(roles)}: {outcomes[-1].get('msg')}"
+            roles = dict.fromkeys(each.role for each, _own in needed) if "module_stderr" in outcomes[-1] else [phase.role]
+            outcomes[-1]["msg"] = f"In the phase {' or '.join(roles)}: {outcomes[-1].get('msg')}"
         return outcomes
 
     def _call(self, phase: Phase, options: Json, variables: Json) -> ModuleRun:
