@@ -125,12 +125,14 @@ def _path_beside(home: Path, file: Path) -> Path:
 
 
 def is_imported(inventory: LoadedInventory, file: Path, names: Collection[str]) -> bool:
-    """Return whether the inventory itself has the values of these variables of a file. AWX copies them into its own inventory."""
-    given = [each.vars for each in (*inventory.groups.values(), *inventory.hosts.values())]
+    """Return whether the group or host of a file already has these of its variables. AWX copies them into its own inventory."""
+    entry = next(path for path in (file, *file.parents) if path.parent.name in (GROUP_VARS, HOST_VARS))
+    named = inventory.groups if entry.parent.name == GROUP_VARS else inventory.hosts
+    owner = named.get(entry.name) or named.get(entry.stem)
     with suppress(AnsibleError):
         content = inventory.loader.load_from_file(str(file), cache="none", unsafe=True)
-        if isinstance(content, Mapping):
-            return all(any(name in own and own[name] == content.get(name) for own in given) for name in names)
+        if owner and isinstance(content, Mapping):
+            return all(name in owner.vars and owner.vars[name] == content.get(name) for name in names)
     return False
 
 
