@@ -31,8 +31,9 @@ from ..._networks.definitions.access import TEAM_LABEL
 from ..._networks.definitions.model import TASK_LABEL
 from ..._networks.definitions.read_host_addresses import host_addresses, name_addresses, peer_paths
 from ..._networks.definitions.read_overlays import container_name, overlays, with_services
+from ..._services.local_data.read_filesystems import filesystems
 from ..._services.spec.listeners import OpenPorts
-from ..._services.spec.local_data import is_pinned, local_data, state_of
+from ..._services.spec.local_data import Storage, is_pinned, local_data, shared_data, state_of
 from ..._services.spec.read_listeners import read_listeners, read_published, with_containers
 from ..._services.spec.takeover import DEFINED_BY, INVENTORY, PART, STACK
 from .read import ENDPOINTS, LOCAL_NETWORKS, PARTS, read_cluster
@@ -134,13 +135,15 @@ def info_options() -> dict[str, Any]:
 
 def read_services_with_state(engine: Engine) -> Json:
     """List the names of all services, and those with local data with the others of their stacks. A new entry can be one of these."""
+    volumes = (engine.get("/volumes") or {}).get("Volumes") or ()
+    storage = Storage({volume["Name"]: volume for volume in volumes}, filesystems() if engine.on_this_host else {})
     listed = []
     for service in engine.get("/services") or ():
         spec = service["Spec"]
         labels = spec.get("Labels") or {}
         found = {"name": spec["Name"], "stack": labels.get(STACK_LABEL, ""), "team": labels.get(TEAM_LABEL, "")}
         found["of_inventory"] = labels.get(DEFINED_BY) in (INVENTORY, STACK, PART)
-        found["sources"] = [data.source for data in state_of(spec) if data.is_for_one_task]
+        found["sources"] = [data.source for data in state_of(spec) if data.is_for_one_task and data not in shared_data(spec, storage)]
         found["runs"] = bool(dig(spec, _REPLICAS)) or "Global" in (spec.get("Mode") or {})
         listed.append(found)
     stacks = {found["stack"] for found in listed if found["sources"]} - {""}

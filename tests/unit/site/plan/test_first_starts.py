@@ -7,7 +7,9 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item import STACK_LABEL
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
+from ansible_collections.meshwork.swarm.plugins.module_utils._operations.swarm import read_info
 from ansible_collections.meshwork.swarm.plugins.module_utils._services.local_data.homes import UNREAD
+from ansible_collections.meshwork.swarm.plugins.module_utils._services.spec.takeover import DEFINED_BY, INVENTORY
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._plan.across_hosts import _judge_backups_later
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.containers_role.databases import container_databases
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._roles.services_role.options import volume_nodes
@@ -127,6 +129,25 @@ def test_a_stack_that_runs_gets_its_first_volume_beside_a_stack_of_the_same_file
 
     assert problems("test") == []
     assert problems("renamed")
+
+
+@pytest.mark.parametrize(
+    ("kind", "source", "is_refused"),
+    [("bind", "/mnt/nas/media", False), ("volume", "media", False), ("bind", "/srv/media", True), ("volume", "wiki", True)],
+)
+def test_a_share_can_get_a_second_writer(run_module, monkeypatch, kind, source, is_refused):
+    engine = FakeEngine()
+    run_module("cluster", engine, {})
+    template = {"ContainerSpec": {"Image": "wiki:1", "Mounts": [{"Type": kind, "Source": source, "Target": "/data"}]}}
+    spec = {"Name": "wiki", "Labels": {DEFINED_BY: INVENTORY}, "TaskTemplate": template, "Mode": {"Replicated": {"Replicas": 1}}}
+    engine.do(Call("POST", "/services/create", body=spec))
+    engine.volumes["media"] = {"Name": "media", "Driver": "local", "Options": {"type": "nfs", "o": "addr=nas", "device": ":/media"}}
+    engine.on_this_host = True
+    monkeypatch.setattr(read_info, "filesystems", lambda: {"/": "ext4", "/mnt/nas": "nfs4"})
+    swarm = hosts()
+    swarm["m1"]["live_manager_info"].update(read_info.read_services_with_state(engine))
+    run = run_of(swarm, common={"swarm_services": [{"name": "thumbs", "image": "thumbs:1", "mounts": [f"{source}:/data"]}]})
+    assert bool(list(renamed_services(run, run.own.services_list))) == is_refused
 
 
 @pytest.mark.parametrize(("worker", "expected"), [({"msg": "No route to host"}, {"_volume_nodes": {UNREAD: ["n2"]}}), ({}, {})])
