@@ -95,6 +95,18 @@ def test_a_clone_without_an_optional_env_file_is_refused_until_the_file_is_empty
     assert PASSWORD not in str(app.container("worker")) and not deploy_with(app)["changed"]
 
 
+@pytest.mark.parametrize("keep_env", [[], ["RELEASE"]])
+def test_a_variable_of_the_shell_does_not_stand_for_another_one_of_the_env_file(app, tmp_path, keep_env):
+    app.entry["keep_env"] = keep_env
+    app.services["worker"]["command"] = "serve --release=${RELEASE} --password=${API_KEY:-}"
+    (tmp_path / ".env").write_text(f"API_KEY={PASSWORD}\n")
+    deploy_with(app, RELEASE="7")
+    (tmp_path / ".env").unlink()
+    with mock.patch.dict(os.environ, RELEASE="8"):
+        assert "file .env is missing" in app.deploy()["msg"]
+    assert PASSWORD in str(app.container("worker")["Args"])
+
+
 def test_a_pipeline_needs_no_env_file_for_what_it_sets_itself(app, tmp_path):
     app.services["worker"]["image"] = "shop:${RELEASE:-latest}"
     (tmp_path / ".env").write_text("RELEASE=7\n")

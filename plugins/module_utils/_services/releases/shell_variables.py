@@ -49,13 +49,18 @@ def _values(entry: Document, spec: Document) -> Json:
     return values
 
 
-def lost_values(service: str, recorded: Places, deploy: Deploy, changing: set[str]) -> Iterator[Problem]:
-    """Yield a problem for each variable that the run lacks, if it changes a value that the variable has set."""
+def lost_values(service: str, recorded: Places, kept: Collection[str], deploy: Deploy, changing: set[str]) -> Iterator[Problem]:
+    """Yield a problem for each variable that the run lacks, if it changes a value that the variable has set.
+
+    The last deploy has `recorded` its variables of the environment, and has `kept` those of `keep_env`.
+    """
+    given = {**deploy.of_shell.get(service, {}), **deploy.places}
+    # a pipeline sets in its environment what a person has in a file
+    in_place_of_file = [paths for name, paths in given.items() if name not in recorded and name not in kept]
     for variable in deploy.unset:
         lost = changing.intersection(recorded.get(variable, ()))
         if variable.startswith(OPTIONAL_FILE):
-            # a pipeline sets in its environment what a person has in the file
-            lost = lost.difference(*deploy.of_shell.get(service, {}).values(), *deploy.places.values())
+            lost = lost.difference(*in_place_of_file)
             cause = f"the {variable} is missing. The last deploy had it"
             fix = "Copy this file into the project. To deploy without its values, create it empty for one run"
         else:
