@@ -138,6 +138,7 @@ class Task:
 
     async_val = 0
     diff = False
+    module_defaults = ()
     _parent = None
 
     def __init__(self, written: Mapping[str, Any], action: str, place: Place) -> None:
