@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the role validate finds in an inventory, and what it leaves to a real run."""
 
+import importlib
 import socket
 import subprocess
 from collections.abc import Callable
@@ -28,6 +29,8 @@ Check = Callable[..., Report]
 
 @pytest.fixture(autouse=True)
 def without_the_outside(monkeypatch: pytest.MonkeyPatch) -> None:
+    # Ansible runs ldconfig when it first imports its filters.
+    importlib.import_module("ansible.utils.encrypt")
     monkeypatch.setattr(socket.socket, "connect", lambda _socket, address: pytest.fail(f"connects to {address}"))
     monkeypatch.setattr(subprocess, "Popen", lambda command, **_options: pytest.fail(f"runs {command}"))
 
@@ -207,7 +210,7 @@ def test_a_compose_template_can_depend_on_a_fact(check: Check, tmp_path: Path) -
 def test_each_module_of_site_is_checked_or_has_a_reason() -> None:
     on_the_controller = {"stacks", "_floating"}
     need_a_swarm = {"_images", "_config_users", "_data_manager"}
-    assert {phase.module for phase in PHASES if phase.module} == {*MODULES, *on_the_controller, *need_a_swarm}
+    assert {phase.module for phase in PHASES if phase.has_plan} == {*MODULES, *on_the_controller, *need_a_swarm}
 
 
 def example_name(path: Path) -> str:
