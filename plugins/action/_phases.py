@@ -87,7 +87,7 @@ class ActionModule(ActionBase):
         if len(outcomes) > len(calls):
             keep_baseline(outcomes.pop().get("baseline"))
         phase, _own = needed[len(outcomes) - 1]
-        # the task of a list with the services has their name
+        # the name of the task already says "services"
         if outcomes[-1].get("failed") and len(phases) > 1 and phase.name != "services":
             # a process that has died does not say in which phase
             roles = dict.fromkeys(each.role for each, _own in needed) if "module_stderr" in outcomes[-1] else [phase.role]

@@ -32,7 +32,7 @@ MESH_SECONDS = 10
 
 
 def run_modules(calls: Sequence[ModuleCall], outer: Any) -> Json:
-    """Run the modules in their order, and return their `outcomes`. Ends early after a failure, or if the controller has to continue.
+    """Run the modules in their order, and return their `outcomes`. Ends early after a failure, or if the controller must continue.
 
     Raises no SwarmError, after which the caller would apply all steps again.
     """
