@@ -164,6 +164,10 @@ def test_a_network_with_every_option_is_created_kept_and_removed(swarm: Subject,
         network = {**FULL, "subnets": FULL["subnets"][:2], "vnis": FULL["vnis"][:2]}
     first = run_module("networks", swarm.engine, {"networks": [network]})
     assert (first["failed"], first["changed"]) == (False, True), first
+    options = swarm.network("contract-full")["Options"]
+    assert "encrypted" in options
+    # Docker subtracts 50 bytes for VXLAN and 26 for ESP
+    assert options["com.docker.network.driver.mtu"] == "1452"
     again = run_module("networks", swarm.engine, {"networks": [network]})
     assert (again["failed"], again["changed"], again["diff"]) == (False, False, [])
     result = run_module("networks", swarm.engine, {"networks": [{"name": "contract-full", "state": "absent"}]})
