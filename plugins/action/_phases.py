@@ -27,8 +27,6 @@ from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.role_gate im
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.task import current_run, refusal, run_phases
 from ansible_collections.meshwork.swarm.plugins.plugin_utils._tasks.whole_inventory import role_refusal
 
-WITHOUT_SOCKET = ("daemon_config", "host", "firewall")
-"""These modules lack the options that `module_defaults` can give to all others."""
 OF_EACH = ("changed", "faults", "nothing_to_do", *OF_PROCESS)
 
 
@@ -96,7 +94,7 @@ class ActionModule(ActionBase):
 
     def _call(self, phase: Phase, options: Json, variables: Json) -> ModuleRun:
         """Return the module of a phase, with what a task of its own would add to its options."""
-        defaults = {} if phase.module in WITHOUT_SOCKET else connection_options(self)
+        defaults = connection_options(self) if phase.takes_connection else {}
         # the innermost entry of a module counts
         entries = {name: own for entry in self._task.module_defaults or () for name, own in entry.items()}
         defaults.update(self._templar.template(entries.get(COLLECTION + phase.module, {})))

@@ -58,7 +58,7 @@ class Phase:
 
     The run includes the file `tasks` of the `role` if the phase has steps. It also does so if a phase that it `follows` has steps, unless
     the plan has left it out. The changes of a phase on the `manager` belong to the whole swarm. A phase is also selected with the roles
-    that it is `needed_by`. In a list of phases, it registers its `result`.
+    that it is `needed_by`. In a list of phases, it registers its `result`. Its module `takes_connection` if it has `docker_host`.
     """
 
     name: str
@@ -72,6 +72,7 @@ class Phase:
     needed_by: tuple[str, ...] = ()
     result: Result[Any] | None = None
     has_tokens: bool = False
+    takes_connection: bool = True
 
     @property
     def has_plan(self) -> bool:
@@ -88,12 +89,12 @@ DEMOTE = "demote"
 """In place of a phase, others can follow the steps with this action."""
 IMAGE_TAGS = ("images", "services", "stacks")
 PHASES = (
-    Phase("engine", "engine", "main", "daemon_config", configure_engine, result=ENGINE_CONFIG),
-    Phase("host", "host", "kernel", "host", configure_kernel),
+    Phase("engine", "engine", "main", "daemon_config", configure_engine, result=ENGINE_CONFIG, takes_connection=False),
+    Phase("host", "host", "kernel", "host", configure_kernel, takes_connection=False),
     Phase("gwbridge", "host", "gwbridge", "gwbridge", configure_gwbridge, result=HOST_GWBRIDGE_RESULT),
     Phase("read_again", "live_manager", "main", "cluster_info", read_membership, follows=("engine", "gwbridge"), result=LIVE_MANAGER_INFO),
     # the last one of its module run, since it pauses the guard until the process ends, and its confirmation needs a new connection
-    Phase("firewall", "firewall", "apply", "firewall", apply_firewall_rules, result=FIREWALL_RESULT),
+    Phase("firewall", "firewall", "apply", "firewall", apply_firewall_rules, result=FIREWALL_RESULT, takes_connection=False),
     Phase("limits", "firewall", "limits", manager=True, tags=("services", "stacks")),
     # the live manager can have failed in these phases
     Phase("choose_again", "live_manager", "view", follows=("host", "firewall")),
