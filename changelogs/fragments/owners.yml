@@ -5,7 +5,7 @@ minor_changes:
     This owner removes a deleted line without asking, also in the ``vars`` of a play and in the role of an application.
   - >-
     ``group_vars`` and ``host_vars`` beside the playbook count as the inventory, also for the labels of nodes and for ``engine_daemon``.
-    A run that does not read this folder keeps its labels and keys, and names them.
+    The inventory and each such folder remove only the labels and keys that they have set, and name those that they keep.
   - An entry takes over a container that agrees with it, and does not recreate it.
 bugfixes:
   - The refusal of a takeover names both owners, and only the settings that would go.

@@ -74,7 +74,8 @@ def place_of_keys(own: Variables, variable: str) -> Place:
     """Return where a dictionary of the inventory is from. One variable of its templates beside a playbook can add keys, so it counts."""
     source = own.source(variable)
     files = {_file(own.raw.get(name)) for name in (source, *used_variables(own.raw, source))}
-    return Place(max(folder_of_file(file, own.raw) for file in files), folder_of_playbook(own.raw))
+    folder = max(folder_of_file(file, own.raw) for file in files)
+    return Place(folder, folder_of_playbook(own.raw) or folder)
 
 
 def _written_by(run: Run, host: str, name: str) -> str:

@@ -4,7 +4,7 @@
 
 """The gate of each removal that follows from a missing line: a file that Ansible has skipped looks like a deletion, too."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...module_utils._base.core.table import Json
 from ...module_utils._base.core.wording import list_names
@@ -33,8 +33,12 @@ def with_kept(own: Variables, result: Json, kept: Sequence[str]) -> Json:
     return {**result, "faults": [*result.get("faults", ()), *faults]} if faults else result
 
 
-def left_note(left: Sequence[str], folder: str) -> str:
-    """Return the note for labels or keys that stay because another place has set them. An empty `folder` means the inventory."""
+def notes_by_folder(left: Mapping[str, str]) -> list[str]:
+    """Return the notes for labels or keys that stay because another place has set them. An empty folder means the inventory."""
+    return [_left_note([name for name in left if left[name] == folder], folder) for folder in sorted(set(left.values()))]
+
+
+def _left_note(left: Sequence[str], folder: str) -> str:
     if folder:
         origin = f"The group_vars or host_vars in the folder `{folder}` have set this, and this run does not read them."
         fix = "Run the playbook of that folder, or move its variables beside the inventory."

@@ -7,7 +7,7 @@
 from collections.abc import Iterator
 
 from ...module_utils._base.core.table import Json
-from .._model.removals import kept_faults, left_note
+from .._model.removals import kept_faults, notes_by_folder
 from .._model.run import Run
 from .._results.common import SITE_HOST_PLAN
 from .._roles.exclusive import leaves_to_prune
@@ -31,12 +31,10 @@ def _engine_results(run: Run, host: str) -> Json:
 
 def left_notes(run: Run) -> list[str]:
     """Return the notes for the labels and keys that stay because another place has set them."""
-    left: dict[str, list[str]] = {}
+    left = {}
     for host in run.active if run.selects("engine") else ():
-        results = _engine_results(run, host)
-        if "_left_by" in results:
-            left.setdefault(results["_left_by"], []).extend(f"{DAEMON_KEY} {key} on {host}" for key in results["_left_keys"])
-    notes = [left_note(keys, folder) for folder, keys in left.items()]
+        left.update({f"{DAEMON_KEY} {key} on {host}": folder for key, folder in _engine_results(run, host).get("_left_by", {}).items()})
+    notes = notes_by_folder(left)
     return [*notes, *label_notes(run)] if run.selects("nodes") else notes
 
 

@@ -19,7 +19,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.item imp
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import Place, record_of
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.engine import client
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import without_record
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import RECORD, without_record
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.model import merge
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_keys import role_settings
 from ansible_collections.meshwork.swarm.plugins.module_utils._site.read import plan_modules
@@ -233,6 +233,10 @@ class Label(Kind):
     def role(self, run):
         self.module(update_nodes(run)["nodes"][0].get("labels"))
 
+    @property
+    def record(self):
+        return self.node["Spec"]["Labels"].get(RECORD)
+
     def parts(self):
         return set(without_record(self.node["Spec"].get("Labels") or {}))
 
@@ -322,15 +326,33 @@ def test_a_moved_entry_deletes_a_line_after_one_run_that_deletes_none(origins, r
     assert things.parts() == {"A"}
 
 
+KEY_HISTORIES = {
+    "the other has more": [("one", "AB", "AB"), ("other", "ABC", "ABC"), ("one", "AB", "ABC"), ("one", "A", "AC"), ("other", "A", "A")],
+    "the other was first": [("other", "ABC", "ABC"), ("one", "AB", "ABC"), ("one", "A", "AC")],
+    "the other sets it again": [("one", "AB", "AB"), ("other", "AB", "AB"), ("one", "A", "A"), ("other", "AB", "AB"), ("one", "A", "AB")],
+    "no common key": [("one", "A", "A"), ("other", "BC", "ABC"), ("one", "", "BC"), ("other", "B", "B")],
+    "moved": [("one", "AB", "AB"), ("other", "A", "AB"), ("other", "AB", "AB"), ("other", "A", "A")],
+}
+"""The place of each run, the keys that it has, and those on the host after it."""
+
+
 @pytest.mark.parametrize("kind", [Label, DaemonKey])
-@pytest.mark.parametrize(("old", "new"), [("beside the playbook", "inventory"), ("inventory", "beside the playbook")])
-def test_moved_keys_go_with_their_lines_after_one_run_that_has_them_all(origins, run_module, tmp_path, kind, old, new):
-    things = kind(run_module, tmp_path)
-    for origin, parts in ((old, FULL), (new, "A"), (new, ()), (new, FULL), (old, "A")):
+@pytest.mark.parametrize("history", KEY_HISTORIES)
+@pytest.mark.parametrize(("one", "other"), [("beside the playbook", "inventory"), ("inventory", "beside the playbook")])
+def test_each_place_removes_only_the_keys_that_it_has_set(origins, run_module, tmp_path, kind, history, one, other):
+    things, places = kind(run_module, tmp_path), {"one": origins[one], "other": origins[other]}
+    for place, parts, expected in KEY_HISTORIES[history]:
+        things.run_origin(places[place], parts, "site")
+        assert things.parts() == set(expected)
+
+
+@pytest.mark.parametrize("kind", [Label, DaemonKey])
+def test_two_places_that_take_turns_change_no_key_and_no_record(origins, run_module, tmp_path, kind):
+    things, states = kind(run_module, tmp_path), []
+    for origin, parts in [("inventory", "AB"), ("beside the playbook", "BC")] * 3:
         things.run_origin(origins[origin], parts, "site")
-        assert things.parts() == set(FULL)
-    things.run_origin(origins[new], "A", "site")
-    assert things.parts() == {"A"}
+        states.append((things.parts(), things.record))
+    assert states[1:] == [(set("ABC"), things.record)] * 5
 
 
 @pytest.mark.parametrize("kind", [Service, Stack, Container])

@@ -22,8 +22,8 @@ def test_the_labels_of_a_node():
 
 
 def test_the_labels_from_beside_a_playbook():
-    labels = {"io.meshwork.swarm.labels": '{"io.meshwork.swarm.folder": "plays", "zone": "ac8d8342"}', "zone": "a"}
-    assert (own_labels(labels), left_by({}, labels, Place())) == ({"zone": "a"}, "plays")
+    labels = {"io.meshwork.swarm.labels": '{"zone": ["ac8d8342", "plays"]}', "zone": "a"}
+    assert (own_labels(labels), left_by({}, labels, Place())) == ({"zone": "a"}, {"zone": "plays"})
 
 
 def test_a_part_of_a_stack(run_module):

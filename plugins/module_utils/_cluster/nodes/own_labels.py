@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..._base.core.item import OUR_LABELS
-from ..._base.core.own_keys import BESIDE_INVENTORY, Place, Record, folder_of, left_keys, own_settings, record_of, with_folder
+from ..._base.core.own_keys import BESIDE_INVENTORY, Place, Record, left_keys, next_record, own_settings, record_of
 
 RECORD = OUR_LABELS + "labels"
 """The label with their record, as JSON. In a request, and as version 2.0 stored it, it is the list of their names."""
@@ -26,12 +26,10 @@ def with_record(labels: Mapping[str, Any], place: Place = BESIDE_INVENTORY) -> d
     return {**request, PLACE: json.dumps(place)} if any(place) else request
 
 
-def left_by(requested: Mapping[str, Any], current: Mapping[str, str], place: Place) -> str | None:
-    """Return the folder of another place that has set a label which is not `requested`. None if the run may take the record over."""
+def left_by(requested: Mapping[str, Any], current: Mapping[str, str], place: Place) -> dict[str, str]:
+    """Return the labels that are not `requested`, and stay because only other places have set them. Each has the folder of one."""
     record = _record(current)
-    if place.sees_lines_of(record) or not left_keys(requested, own_labels(current)):
-        return None
-    return folder_of(record)
+    return left_keys(requested, own_settings(current, record, without=place), record)
 
 
 def without_record(labels: Mapping[str, str]) -> dict[str, str]:
@@ -44,17 +42,20 @@ def own_labels(labels: Mapping[str, str]) -> dict[str, str]:
     return own_settings(labels, _record(labels))
 
 
-def of_others(labels: Mapping[str, str]) -> dict[str, str]:
-    """Return the other labels of a node."""
-    own = own_labels(labels)
-    return {name: value for name, value in labels.items() if name not in own}
+def of_others(labels: Mapping[str, str], place: Place = BESIDE_INVENTORY) -> dict[str, str]:
+    """Return the labels of a node that this place has not set."""
+    removable = own_labels(labels).keys() - own_settings(labels, _record(labels), without=place).keys()
+    return {name: value for name, value in labels.items() if name not in removable}
 
 
-def stored_record(requested: Mapping[str, str], current: Mapping[str, str], folder: str) -> str:
-    """Return the value of the record for the `requested` labels. One of version 2.0 stays until the labels change."""
-    if not folder and requested[RECORD] == current.get(RECORD) and own_labels(requested) == own_labels(current):
-        return current[RECORD]
-    return json.dumps(with_folder(_record(requested), folder), sort_keys=True)
+def with_stored_record(requested: Mapping[str, str], current: Mapping[str, str], place: Place) -> dict[str, str]:
+    """Return the `requested` labels with the record that the node stores. One of version 2.0 stays until the labels change."""
+    record = next_record(requested, _record(current), _record(requested), place)
+    # readdress sends the stored record of the old node
+    is_copy = requested.get(RECORD, "").startswith("{")
+    if is_copy or (requested.get(RECORD) == current.get(RECORD) and record == _record(current)):
+        return dict(requested)
+    return {**requested, RECORD: json.dumps(record, sort_keys=True)} if record else without_record(requested)
 
 
 def _record(labels: Mapping[str, str]) -> Record:

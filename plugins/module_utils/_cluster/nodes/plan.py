@@ -35,7 +35,7 @@ from .model import (
     ready,
     running_tasks,
 )
-from .own_labels import PLACE, RECORD, left_by, of_others, stored_record, without_record
+from .own_labels import PLACE, RECORD, of_others, with_stored_record, without_record
 
 REACHABLE = "reachable:"
 EMPTY = "empty:"
@@ -289,16 +289,11 @@ def _values(values: Mapping[str, Any], node: Item, requested: RequestedNodes) ->
     labels, current = dict(values["labels"]), node.values["labels"]
     removed = set(requested.removed_labels.get(node.id, ()))
     place = Place(*json.loads(labels.pop(PLACE, "[]")))
-    if RECORD in labels and left_by(labels, current, place) is not None:
-        del labels[RECORD]
-        removed.discard(RECORD)
-    # a request with a record has all labels of the inventory
-    others = of_others(current) if RECORD in labels else current
+    # a request with a record has all labels of its place
+    others = of_others(current, place) if RECORD in labels else current
     kept = {name: value for name, value in others.items() if requested.merge_labels or name.startswith((DATA_LABELS, RECORD))}
     result = {name: value for name, value in {**kept, **labels}.items() if name not in removed}
-    if RECORD in labels and RECORD in result:
-        result[RECORD] = stored_record(result, current, place.folder)
-    return {**values, "labels": result}
+    return {**values, "labels": with_stored_record(result, current, place) if RECORD in labels else result}
 
 
 def _unknown(item: Item, found: Nodes) -> Problem:

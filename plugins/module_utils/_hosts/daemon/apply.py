@@ -70,7 +70,7 @@ class DaemonWork(Reconciliation[Daemon]):
         self._place = Place(*(context.role or {}).get("_place", ()))
         self._first_file: str = (context.role or {}).get("_first_file", "")
         self._left_keys: Sequence[str] = ()
-        self._left_by: str | None = None
+        self._left_by: Mapping[str, str] = {}
         self._given = params["settings"]
         self._needs = context.needs
         self._bridges = context.bridges
@@ -312,7 +312,7 @@ class DaemonWork(Reconciliation[Daemon]):
             "saved_availability": state.saved_availability,
             "saved_node_id": state.saved_node_id,
             **({"_left_keys": list(self._left_keys)} if self._left_keys else {}),
-            **({"_left_by": self._left_by} if self._left_by is not None else {}),
+            **({"_left_by": dict(self._left_by)} if self._left_by else {}),
             **(role_results(self._role, state) if self._role else {}),
         }
 

@@ -10,17 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..._base.core.formats import read_json, write_json
-from ..._base.core.own_keys import (
-    BESIDE_INVENTORY,
-    Place,
-    Record,
-    folder_of,
-    left_keys,
-    own_settings,
-    record_of,
-    with_folder,
-    with_removals,
-)
+from ..._base.core.own_keys import BESIDE_INVENTORY, Place, Record, left_keys, next_record, own_settings, record_of, with_removals
 from .config_file import Settings
 from .model import flag_keys, merge
 
@@ -71,14 +61,14 @@ def overlaid(first: Settings, second: Settings) -> dict[str, Any]:
 class RoleSettings(NamedTuple):
     """What the role requests, the part of it that is the limit of the logs, and the record of our keys in it.
 
-    `left` names those of them that stay without a line. If they stay because another place has set them, `left_by` is its folder.
+    `left` names those of them that stay without a line. `left_by` has the folders of those that stay because another place has set them.
     """
 
     settings: Settings
     limit: Settings
     record: Record
     left: Sequence[str]
-    left_by: str | None
+    left_by: Mapping[str, str]
 
 
 def role_settings(
@@ -93,20 +83,20 @@ def role_settings(
 ) -> RoleSettings:
     """Return what the role requests for the settings that it was `given`. `listed` is the record of those that the inventory has.
 
-    Without it, the settings are only merged: no key goes, and none becomes ours. So are those of a `place` that lacks a key of another one.
+    Without it, the settings are only merged: no key goes, and none becomes ours. With it, the keys of the `place` go.
     """
     own = own_settings(current, record)
-    left = left_keys(given, without_log_limit(own, current))
-    left_by = None
-    if left and listed is not None and not place.sees_lines_of(record):
-        listed, left_by = None, folder_of(record)
-    requested = overlaid(_staying(own, given, current), given) if listed is None else given
+    staying = _staying(own, given, current)
+    # a limit that gives way to another driver is no longer a key of the place that has recorded it
+    record = next_record(staying, record, {}, place)
+    if listed is not None:
+        staying = without_log_limit(own_settings(current, record, without=place), current)
+    requested = overlaid(staying, given)
     limit = log_limit(requested, own, current, arguments, is_new)
     settings = with_removals(overlaid(limit, requested), own, current)
-    ours = record_of(own_settings(settings, overlaid(record_of(limit), record if listed is None else listed)))
-    if listed is None:
-        return RoleSettings(settings, limit, with_folder(ours, folder_of(record)), left, left_by)
-    return RoleSettings(settings, limit, with_folder(ours, place.folder if listed else ""), [], None)
+    ours = next_record(settings, record, overlaid(record_of(limit), listed or {}), place)
+    left = left_keys(given, without_log_limit(staying, current), record)
+    return RoleSettings(settings, limit, ours, list(left), {} if listed is None else left)
 
 
 def _staying(own: Settings, given: Settings, current: Settings) -> Settings:

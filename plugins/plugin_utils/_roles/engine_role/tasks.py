@@ -17,7 +17,7 @@ from ....module_utils._hosts.settings.files import SYSCTL_FILE
 from ....module_utils._services.volumes.model import bound_path, parse_users, volume_of
 from ..._members.rolling_restart import DRAINED
 from ..._model.owners import place_of_keys
-from ..._model.removals import left_note, with_kept, with_warnings
+from ..._model.removals import notes_by_folder, with_kept, with_warnings
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._results.hosts import ENGINE_CONFIG
@@ -57,10 +57,10 @@ def find_waiting_engines(run: Run) -> Json:
 
 def _with_kept_keys(run: Run, result: Json) -> Json:
     """Add the fault or the warning for the keys that the role may not remove."""
-    left = [f"daemon.json key {key}" for key in result.get("_left_keys", ())]
     if "_left_by" in result:
-        return with_warnings(result, [left_note([f"{key} on {run.host}" for key in left], result["_left_by"])])
-    return with_kept(run.own, result, left)
+        left = {f"daemon.json key {key} on {run.host}": folder for key, folder in result["_left_by"].items()}
+        return with_warnings(result, notes_by_folder(left))
+    return with_kept(run.own, result, [f"daemon.json key {key}" for key in result.get("_left_keys", ())])
 
 
 @module_task(without_plan=_with_kept_keys, after=after_engine)

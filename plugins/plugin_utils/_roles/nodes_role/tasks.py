@@ -11,7 +11,7 @@ from ....module_utils._cluster.membership.problems import LEAVE
 from ....module_utils._cluster.nodes.model import DATA_LABELS
 from ....module_utils._cluster.nodes.own_labels import left_by, own_labels, with_record, without_record
 from ..._model.owners import place_of_keys
-from ..._model.removals import left_note, with_kept, with_warnings
+from ..._model.removals import notes_by_folder, with_kept, with_warnings
 from ..._model.run import Run
 from ..._model.tasks import decision, module_task
 from ..._model.variables import Variables
@@ -66,15 +66,15 @@ def left_labels(run: Run, host: str) -> list[str]:
     labels, own = listed_node(run, host).get("labels") or {}, run.site[host]
     if run.own.value("nodes_merge_labels") or not _has_labels(own):
         left = left_keys(own.nodes_labels, own_labels(labels))
-        return left if left and (_listed_labels(run, host) is None or _left_by(run, host) is not None) else []
+        return list(left if not left or _listed_labels(run, host) is None else _left_by(run, host))
     others = {name: value for name, value in without_record(labels).items() if not name.startswith(DATA_LABELS)}
-    return left_keys(own.nodes_labels, others) if run.removal_obstacle else []
+    return list(left_keys(own.nodes_labels, others)) if run.removal_obstacle else []
 
 
-def _left_by(run: Run, host: str) -> str | None:
-    """Return the folder of the other place whose labels a node keeps. None if it keeps none for this reason."""
+def _left_by(run: Run, host: str) -> dict[str, str]:
+    """Return the labels that a node keeps because another place has set them, each with its folder."""
     if _listed_labels(run, host) is None:
-        return None
+        return {}
     own = run.site[host]
     return left_by(own.nodes_labels, listed_node(run, host).get("labels") or {}, place_of_keys(own, "nodes_labels"))
 
@@ -96,11 +96,7 @@ def _with_kept_labels(run: Run, result: Json) -> Json:
 
 def label_notes(run: Run) -> list[str]:
     """Return a note for each other place whose labels the nodes keep."""
-    left: dict[str, list[str]] = {}
-    for host in run.active:
-        if (folder := _left_by(run, host)) is not None:
-            left.setdefault(folder, []).extend(f"label {label} on {host}" for label in left_labels(run, host))
-    return [left_note(labels, folder) for folder, labels in left.items()]
+    return notes_by_folder({f"label {label} on {host}": folder for host in run.active for label, folder in _left_by(run, host).items()})
 
 
 @module_task(without_plan=_with_kept_labels)

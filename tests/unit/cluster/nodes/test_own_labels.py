@@ -6,7 +6,7 @@
 import pytest
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.own_keys import Place
 from ansible_collections.meshwork.swarm.plugins.module_utils._base.core.plan import Call
-from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import RECORD, with_record
+from ansible_collections.meshwork.swarm.plugins.module_utils._cluster.nodes.own_labels import RECORD, left_by, with_record
 from fakes.engine import FakeEngine
 
 
@@ -77,8 +77,8 @@ def test_a_run_that_does_not_read_the_folder_of_a_label_keeps_it(label, other):
     labels, _steps = label(with_record({"disk": "ssd"}, PLAYS))
     assert set(labels) == {"old", "zone", "disk", RECORD}
     assert label(with_record({}, other)) == (labels, "")
-    assert label(with_record({"gpu": "yes"}, other))[0] == {**labels, "gpu": "yes"}
-    assert label(with_record({"disk": None}, other))[0] == {"old": "1", "zone": "a", "gpu": "yes"}
+    assert left_by({}, labels, other) == {"disk": "plays"}
+    assert label(with_record({"disk": None}, other))[0] == {"old": "1", "zone": "a"}
 
 
 def test_a_label_goes_if_its_folder_no_longer_has_the_variable(label):
@@ -86,8 +86,20 @@ def test_a_label_goes_if_its_folder_no_longer_has_the_variable(label):
     assert label(with_record({}, Place("", "plays")))[0] == {"old": "1", "zone": "a"}
 
 
-def test_moved_labels_change_their_record_once(label):
-    for place in (Place(), PLAYS, Place()):
-        labels, steps = label(with_record({"zone": "a"}, place))
-        assert steps.startswith("record which labels") and ("plays" in labels[RECORD]) == (place == PLAYS)
-        assert label(with_record({"zone": "a"}, place)) == (labels, "")
+def test_a_folder_that_no_longer_has_the_variable_gives_up_the_labels_of_the_inventory(label):
+    label(with_record({"zone": "a"}, PLAYS))
+    label(with_record({"zone": "a"}, Place("", "plays")))
+    labels, _steps = label(with_record({}, PLAYS))
+    assert left_by({}, labels, PLAYS) == {"zone": ""}
+
+
+def test_a_label_with_another_value_belongs_to_the_place_of_this_value(label):
+    label(with_record({"zone": "a"}))
+    labels, _steps = label(with_record({"zone": "b"}, PLAYS))
+    assert label(with_record({})) == (labels, "") and left_by({}, labels, Place()) == {"zone": "plays"}
+
+
+def test_a_node_with_a_new_address_gets_the_record_of_the_old_one(label):
+    labels, _steps = label(with_record({"disk": "ssd"}, PLAYS))
+    label.node["Spec"]["Labels"] = {}
+    assert label(labels)[0] == labels

@@ -22,6 +22,7 @@ from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.own_k
 from ansible_collections.meshwork.swarm.plugins.module_utils._hosts.daemon.plan import Daemon, RequestedDaemon, plan_daemon
 
 LIMITED = {"log-opts": LOG_LIMIT}
+PLAYS = Place("plays", "plays")
 MEMBER = Daemon({}, running=True, member=True)
 
 
@@ -75,19 +76,60 @@ def test_our_keys_that_stay_without_a_line_have_names():
 
 def test_a_run_that_does_not_read_the_folder_of_a_key_keeps_and_names_it():
     file = File()
-    settings = file.run({"features": {"cdi": True, "buildkit": True}}, place=Place("plays", "plays"))
-    text, fewer = file.text, {"features": {"cdi": True}}
-    assert (file.run(fewer), file.run({}, is_whole=False), file.text) == (settings, settings, text)
+    settings = file.run({"features": {"cdi": True, "buildkit": True}}, place=PLAYS)
+    fewer = {"features": {"cdi": True}}
+    assert file.run(fewer) == settings
+    text = file.text
+    assert (file.run({}, is_whole=False), file.text) == (settings, text)
     found = role_settings(fewer, settings, read_record(text), (), listed=record_of(fewer), is_new=False)
-    assert (found.left, found.left_by) == (["features.buildkit"], "plays")
+    assert (found.left, found.left_by) == (["features.buildkit"], {"features.buildkit": "plays"})
     assert file.run(fewer, place=Place("", "plays")) == fewer
 
 
-def test_null_removes_the_key_of_another_folder_and_the_limit_of_the_logs_has_no_folder():
+def test_null_removes_the_key_of_another_folder():
     file = File()
-    file.run({"debug": True}, is_new=True, place=Place("plays", "plays"))
-    assert file.run({"debug": None}) == LIMITED and read_record(file.text) == record_of(LIMITED)
-    assert file.run({}, place=Place("plays", "plays")) == LIMITED and read_record(file.text) == record_of(LIMITED)
+    file.run({"debug": True}, is_new=True, place=PLAYS)
+    assert file.run({"debug": None}) == LIMITED
+
+
+def test_two_places_share_a_dictionary():
+    file = File()
+    file.run({"features": {"cdi": True}})
+    file.run({"features": {"buildkit": True}}, place=PLAYS)
+    found = role_settings({}, file.settings, read_record(file.text), (), listed={}, is_new=False)
+    assert (file.run({}), found.left_by) == ({"features": {"buildkit": True}}, {"features.buildkit": "plays"})
+
+
+@pytest.mark.parametrize("places", [(BESIDE_INVENTORY, PLAYS), (PLAYS, BESIDE_INVENTORY)])
+def test_the_first_runs_after_version_3_0_leave_the_file_as_it_is(places):
+    keys = {BESIDE_INVENTORY: {"mtu": 1400, "debug": True}, PLAYS: {"mtu": 1400, "ipv6": True}}
+    settings = {**keys[BESIDE_INVENTORY], **keys[PLAYS], **LIMITED}
+    file = File(settings)
+    file.text = record_text(record_of({**keys[BESIDE_INVENTORY], **LIMITED}), {})
+    assert [file.run(keys[place], place=place) for place in places] == [settings, settings]
+
+
+@pytest.mark.parametrize(
+    ("given", "settings"),
+    [
+        ({}, LIMITED),
+        (LIMITED, LIMITED),
+        ({"log-opts": {"max-size": "1g"}}, {"log-opts": {**LOG_LIMIT, "max-size": "1g"}}),
+        ({"log-opts": {"max-size": None}}, {"log-opts": {}}),
+        ({"log-driver": "journald"}, {"log-driver": "journald"}),
+        ({"log-driver": "local", **LIMITED}, {"log-driver": "local", **LIMITED}),
+    ],
+)
+@pytest.mark.parametrize("places", [(BESIDE_INVENTORY, PLAYS), (PLAYS, BESIDE_INVENTORY)])
+def test_the_limit_of_the_logs_does_not_undo_the_choice_of_another_place(places, given, settings):
+    file, (first, choosing) = File(), places
+    file.run({}, is_new=True, place=first)
+    texts = []
+    for _turn in range(2):
+        for keys, place in ((given, choosing), ({}, first)):
+            assert file.run(keys, place=place) == settings
+            texts.append(file.text)
+    assert len(set(texts[1:])) == 1
 
 
 def test_site_keeps_the_key_of_a_role_call():

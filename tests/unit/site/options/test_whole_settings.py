@@ -161,7 +161,7 @@ def test_keys_that_a_template_takes_from_beside_the_playbook_have_its_folder(tmp
     inventory = written_in("inventory/group_vars/all.yml", {"engine_daemon": value})
     beside = written_in("plays/group_vars/all.yml", {"more": {"debug": True}})
     sources = {"ansible_inventory_sources": ["inventory/hosts.yml"]}
-    assert configure_engine(run_with({**inventory, **beside}, sources, True))["_role"]["_place"] == ["plays", ""]
+    assert configure_engine(run_with({**inventory, **beside}, sources, True))["_role"]["_place"] == ["plays", "plays"]
     assert "_place" not in configure_engine(run_with({**inventory, "more": {}}, sources, True))["_role"]
 
 
