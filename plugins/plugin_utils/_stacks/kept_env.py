@@ -4,19 +4,20 @@
 
 """What a stack remembers of the variables of its last deploy.
 
-Those of `keep_env` keep their value, until a run or the inventory sets another one. Of the others from the shell, it has only the names.
+Those of `keep_env` keep their value, until a run or the inventory sets another one. Of the others, it has only the names.
 """
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
+from functools import partial
 
 from ...module_utils._base.core.errors import SwarmError
 from ...module_utils._base.core.table import Document, Json
 from ...module_utils._services.planner.fingerprints import differing, places
 from ...module_utils._services.releases.history import Deploy
-from ...module_utils._services.releases.shell_variables import OPTIONAL_FILE
+from ...module_utils._services.releases.shell_variables import OF_DOTENV, OPTIONAL_FILE
 from ...module_utils._services.spec.model import JOBS
 from .._compose.convert import Stack
 from .._runtime.known_secrets import learn_stack
@@ -24,6 +25,7 @@ from .._runtime.known_secrets import learn_stack
 LAST_DEPLOY = "_last_deploy"
 """A private key of an entry. From the swarm, it has the `kept` values, the `defaults` that the inventory had then, and the values of
 completed `jobs`. It also has the names that the run has `set`, and the values of the inventory that these have `overridden`."""
+DOTENV = ".env"
 OF_EACH_SHELL = (
     "EDITOR",
     "HOME",
@@ -44,7 +46,9 @@ OF_EACH_SHELL = (
 type Load = Callable[[Mapping[str, str]], Stack]
 """Loads the files of a stack with these variables."""
 type LoadWithout = Callable[[str, Mapping[str, str]], Stack]
-"""The same, as if this env file were missing."""
+"""Loads them as if this env file were missing."""
+type Taken = dict[str, dict[str, list[str]]]
+"""Places by service and variable."""
 
 
 def last_deploy_of(stack: str, releases: Document, explicit: Sequence[str] = ()) -> Json:
@@ -87,16 +91,21 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     users = {name: _users(stack, name, value, load_with) for name, value in values.items()}
     public = [name for name in values if any({"image", "replicas"}.intersection(found) for found in users[name].values())]
     of_shell = [name for name in stack.variables if name in shell and name not in (*env, *names, "HOME")]
+    taken = _places_of_variables(stack, of_shell, variables, load)
     unset = [name for name in stack.variables if name not in variables]
-    taken = _places_of_shell(stack, of_shell, variables, load)
+    # a variable that the shell has exported from .env changes no place by itself
+    exported = set(of_shell).difference(*taken.values())
+    used = {name: value for name, value in stack.variables.items() if value is not None}
+    of_dotenv = [name for name in used if name in unset or name in exported]
+    if not stack.optional_files.get(DOTENV):
+        unset += [OF_DOTENV + name for name in unset]
     for file, exists in stack.optional_files.items():
         if not exists:
             unset.append(OPTIONAL_FILE + file)
             continue
         # a stack that is invalid without the file has its own message then
         with suppress(SwarmError):
-            for service, paths in _changed_places(stack, load_without(file, variables)).items():
-                taken.setdefault(service, {})[OPTIONAL_FILE + file] = paths
+            _note_file(taken, stack, file, of_dotenv if file == DOTENV else (), {**used, **variables}, partial(load_without, file))
     # a variable without a default has its own message
     deploy = replace(deploy, public=public, of_shell=taken, unset=[] if stack.problems else unset)
     notes = [_note(stack.name, deploy, name, env, name in earlier) for name in deploy.inherited if name in last.get("kept", {})]
@@ -178,9 +187,18 @@ def _users(stack: Stack, name: str, value: str, load: Load) -> dict[str, list[st
     return {service["name"]: [] for service in stack.services}
 
 
-def _places_of_shell(stack: Stack, names: Sequence[str], variables: Mapping[str, str], load: Load) -> dict[str, dict[str, list[str]]]:
-    """Return the places that would change without each of these variables, by service and variable."""
-    found: dict[str, dict[str, list[str]]] = {}
+def _note_file(taken: Taken, stack: Stack, file: str, names: Sequence[str], variables: Mapping[str, str], load: Load) -> None:
+    """Add the places that an optional file sets: through each of these variables, and in other ways. `load` omits the file."""
+    without = load(variables)
+    for service, paths in _changed_places(stack, without).items():
+        taken.setdefault(service, {})[OPTIONAL_FILE + file] = paths
+    for service, found in _places_of_variables(without, names, variables, load).items():
+        taken.setdefault(service, {}).update({OF_DOTENV + name: paths for name, paths in found.items()})
+
+
+def _places_of_variables(stack: Stack, names: Sequence[str], variables: Mapping[str, str], load: Load) -> Taken:
+    """Return the places that would change without each of these variables."""
+    found: Taken = {}
     for name in names:
         others = {other: value for other, value in variables.items() if other != name}
         try:

@@ -75,6 +75,7 @@ def test_a_default_that_comes_later_does_not_replace_a_required_value(app):
     ("file", "options"),
     [
         (".env", {"environment": {"API_KEY": "${API_KEY:-}"}}),
+        (".env", {"env_file": [{"path": ".env", "required": False}]}),
         ("local/app.env", {"env_file": [{"path": "local/app.env", "required": False}]}),
     ],
 )
@@ -107,9 +108,54 @@ def test_a_variable_of_the_shell_does_not_stand_for_another_one_of_the_env_file(
     assert PASSWORD in str(app.container("worker")["Args"])
 
 
-def test_a_pipeline_needs_no_env_file_for_what_it_sets_itself(app, tmp_path):
-    app.services["worker"]["image"] = "shop:${RELEASE:-latest}"
+@pytest.fixture
+def from_file(app, tmp_path):
+    app.services["worker"]["command"] = "serve --release=${RELEASE} --password=${API_KEY:-}"
+    (tmp_path / ".env").write_text(f"RELEASE=7\nAPI_KEY={PASSWORD}\n")
+    return app
+
+
+@pytest.mark.parametrize("exported", [{}, {"API_KEY": PASSWORD}])
+def test_a_pipeline_without_the_env_file_needs_each_of_its_variables(from_file, tmp_path, exported):
+    deploy_with(from_file, **exported)
+    (tmp_path / ".env").unlink()
+    with mock.patch.dict(os.environ, RELEASE="8"):
+        message = from_file.deploy()["msg"]
+    assert "file .env is missing" in message and "API_KEY" in message and "RELEASE" not in message
+    assert PASSWORD not in message + from_file.records()
+    deploy_with(from_file, RELEASE="8", API_KEY=PASSWORD)
+    assert from_file.container("worker")["Args"] == ["serve", "--release=8", f"--password={PASSWORD}"]
+
+
+def test_the_values_of_the_env_file_can_move_into_env_of_the_stack(from_file, tmp_path):
+    deploy_with(from_file)
+    (tmp_path / ".env").unlink()
+    from_file.env.update(RELEASE="8", API_KEY=PASSWORD)
+    deploy_with(from_file)
+    assert from_file.container("worker")["Args"] == ["serve", "--release=8", f"--password={PASSWORD}"]
+
+
+def test_a_deleted_line_of_the_env_file_removes_its_value(from_file, tmp_path):
+    deploy_with(from_file)
     (tmp_path / ".env").write_text("RELEASE=7\n")
+    deploy_with(from_file)
+    assert from_file.container("worker")["Args"] == ["serve", "--release=7", "--password="]
+
+
+def test_the_values_of_an_optional_env_file_can_move_into_the_compose_file(app, tmp_path):
+    app.services["worker"]["env_file"] = [{"path": "app.env", "required": False}]
+    (tmp_path / "app.env").write_text(f"API_KEY={PASSWORD}\n")
+    deploy_with(app)
+    (tmp_path / "app.env").unlink()
+    app.services["worker"]["environment"] = {"API_KEY": "${API_KEY}"}
+    app.env.update(API_KEY=PASSWORD, APP_IMAGE="app:2")
+    deploy_with(app)
+    assert app.container("worker")["Env"] == [f"API_KEY={PASSWORD}"] and app.images()["worker"] == "app:2"
+
+
+def test_a_pipeline_needs_no_env_file_for_what_it_sets_itself_or_has_its_default(app, tmp_path):
+    app.services["worker"].update(image="shop:${RELEASE:-latest}", environment={"LEVEL": "${LEVEL:-info}"})
+    (tmp_path / ".env").write_text("RELEASE=7\nLEVEL=info\n")
     deploy_with(app)
     (tmp_path / ".env").unlink()
     deploy_with(app, RELEASE="8")

@@ -23,7 +23,7 @@ from ..progress.service_progress import Progress
 from ..spec.image_names import image_of
 from ..spec.model import SERVICE, is_job
 from .earlier_release import Rollback, with_old_contents
-from .history import Deploy, DeployedService, History, Record, parse_record, show_record
+from .history import Deploy, History, Record, parse_record, show_record
 from .last_working import last_working
 from .old_records import LABEL
 from .read_history import Records
@@ -141,8 +141,7 @@ class Recording:
             return
         current = history.spec(name)
         changing = changing_places(self._entries[name], current, self._records.comparable(planned or current), self._planned)
-        kept = history.record.services.get(name, DeployedService()).after.values
-        yield from lost_values(name, history.record.of_shell[name], kept, deploy, changing)
+        yield from lost_values(name, history.record.of_shell[name], deploy.unset, changing)
 
     def _overruled(self, name: str, planned: Document | None) -> Iterator[Problem]:
         """Yield the changes of others that a variable which the run has not set would undo."""

@@ -42,7 +42,7 @@ class Deploy:
     notes: Sequence[str] = ()
     """What the plan says about the values that the run keeps."""
     of_shell: Mapping[str, Mapping[str, Sequence[str]]] = field(default_factory=dict)
-    """The places that have their value from the environment of the run, by service and variable."""
+    """The places that have their value from the environment of the run or an optional env file, by service and variable."""
     unset: Sequence[str] = ()
     """The variables that the files use and the run has not set. They have a default, or a value in `.env`. Also the missing env files."""
 

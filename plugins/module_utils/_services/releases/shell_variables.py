@@ -17,8 +17,10 @@ from .history import Deploy
 
 Places = Mapping[str, Sequence[str]]
 """The options of a service that each variable has set, such as "image" and "env.TAG"."""
+OF_DOTENV = ".env:"
+"""Before the name of a variable from `.env`. Git often ignores that file, so another clone lacks it."""
 OPTIONAL_FILE = "file "
-"""With its path, an env file counts as one variable. Git often ignores such a file, so another clone lacks it."""
+"""With its path, all else that an optional env file sets counts as one variable."""
 
 
 def after_deploy(recorded: Mapping[str, Places], deploys: Mapping[str, Deploy]) -> dict[str, Places]:
@@ -49,18 +51,15 @@ def _values(entry: Document, spec: Document) -> Json:
     return values
 
 
-def lost_values(service: str, recorded: Places, kept: Collection[str], deploy: Deploy, changing: set[str]) -> Iterator[Problem]:
-    """Yield a problem for each variable that the run lacks, if it changes a value that the variable has set.
-
-    The last deploy has `recorded` its variables of the environment, and has `kept` those of `keep_env`.
-    """
-    given = {**deploy.of_shell.get(service, {}), **deploy.places}
-    # a pipeline sets in its environment what a person has in a file
-    in_place_of_file = [paths for name, paths in given.items() if name not in recorded and name not in kept]
-    for variable in deploy.unset:
+def lost_values(service: str, recorded: Places, unset: Sequence[str], changing: set[str]) -> Iterator[Problem]:
+    """Yield a problem for each variable that the run lacks, if it changes a value that the variable has set."""
+    for variable in unset:
         lost = changing.intersection(recorded.get(variable, ()))
-        if variable.startswith(OPTIONAL_FILE):
-            lost = lost.difference(*in_place_of_file)
+        if variable.startswith(OF_DOTENV):
+            name = variable.removeprefix(OF_DOTENV)
+            cause = f"the file .env is missing. The last deploy took {name} from it"
+            fix = f"Copy this file into the project, or set {name}. To deploy without its values, create it empty for one run"
+        elif variable.startswith(OPTIONAL_FILE):
             cause = f"the {variable} is missing. The last deploy had it"
             fix = "Copy this file into the project. To deploy without its values, create it empty for one run"
         else:
