@@ -82,7 +82,8 @@ def end_failed_release(
         if rollback.get("failed") or rollback.get("unreachable"):
             lines.append(f"The rollback has failed, too: {rollback.get('msg')}")
     reverted.returned += reverted.scheduled
-    note_restored(SWARM, [f"service {name}" for name in (*release.returned, *reverted.returned, *reverted.removed)])
+    restored = {*release.returned, *reverted.returned, *reverted.removed}.difference(release.stuck, reverted.stuck)
+    note_restored(SWARM, [f"service {name}" for name in restored])
     gone = {*release.returned, *release.failed, *reverted.returned, *reverted.removed}
     staying = [name for name in (*release.updated, *release.created, *release.scheduled, *release.resumed) if name not in gone]
     lines += _outcome_lines(release, reverted, staying)
@@ -108,7 +109,7 @@ def _outcome_lines(release: Release, reverted: Release, staying: Sequence[str]) 
     removed = [name for name in release.removed if name not in release.created]
     jobs = [name for name in release.jobs if name not in release.failed]
     outcomes = {
-        rolled_back: reverted.returned,
+        rolled_back: [name for name in reverted.returned if name not in reverted.stuck],
         "New, and removed again": reverted.removed,
         "These services stay on the new release": staying,
         "These services stay removed": removed,

@@ -29,7 +29,7 @@ class Release:
     """The names of services, each list in the order of the steps. It is the return value `_release`.
 
     `updated` omits those that only got new credentials. `returned` are back on their previous
-    version, by the run or by Docker. `failed` were not done when the run ended.
+    version, by the run or by Docker. `stuck` are those of them whose tasks do not run. `failed` were not done when the run ended.
     `unverified` still have their record, which a later task removes after the verification.
     `scheduled` are the updated jobs with a schedule, which an update does not start.
     `need_timers` are the new ones.
@@ -42,6 +42,7 @@ class Release:
     removed: list[str] = field(default_factory=list)
     jobs: list[str] = field(default_factory=list)
     returned: list[str] = field(default_factory=list)
+    stuck: list[str] = field(default_factory=list)
     failed: list[str] = field(default_factory=list)
     unverified: list[str] = field(default_factory=list)
     scheduled: list[str] = field(default_factory=list)

@@ -57,6 +57,8 @@ def apply_results(run: Rollout) -> Mapping[str, Any]:
     returned = [service.name for service in undone if service.updating.startswith("rollback")]
     failed = [service.name for service in undone]
     release = replace(run.state.release, returned=[*returned, *run.state.rolled_back], failed=failed, overruled=run.overruled)
+    running = {service.name for service in (*undone, *rolled_back.values()) if service.done}
+    release.stuck = [name for name in release.returned if name not in running]
     records = run.verification.records
     release.unverified = sorted(records.keys() & run.state.taken)
     release.baselines = [{"service": name, "before": dict(records[name].before)} for name in release.unverified]
