@@ -29,9 +29,9 @@ LIMITS = ("swarm_published", "firewall_published")
 MISSING_TARGET = "the target of this link is missing, so Ansible skips its variables. Correct or remove the link."
 
 
-def dangling_links(inventory: LoadedInventory) -> Iterator[Gap]:
+def dangling_links(inventory: LoadedInventory, playbook_dir: str) -> Iterator[Gap]:
     """Yield the links without a target that Ansible would read. It skips them without a warning."""
-    for home in _homes(inventory):
+    for home in _homes(inventory, playbook_dir):
         for path in (home / GROUP_VARS, home / HOST_VARS, *_applied(inventory, home)):
             if os.path.islink(path) and not os.path.exists(path) and not is_ignored(str(path)):
                 yield Gap(str(path), MISSING_TARGET, limited=ALL_PORTS)
@@ -52,11 +52,11 @@ def misspelled_groups(inventory: LoadedInventory, playbook_dir: str) -> Iterator
             yield gap, _names(file) if entry in entries else set(inventory.groups[name].vars)
 
 
-def misspelled_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]]]:
+def misspelled_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tuple[Gap, set[str]]]:
     """Yield each file whose name is nearly that of a host or group without a file, with the names of its variables."""
     groups = _groups_with_hosts(inventory).difference(OUR_GROUPS)
     for kind, known, used in ((GROUP_VARS, inventory.groups, groups), (HOST_VARS, inventory.hosts, inventory.hosts)):
-        entries = [entry for home in _homes(inventory) for entry in _children(home / kind)]
+        entries = [entry for home in _homes(inventory, playbook_dir) for entry in _children(home / kind)]
         lacking = set(used).difference(name for entry in entries for name in (entry.name, entry.stem))
         for entry in entries:
             if entry.name in known or entry.stem in known or not (meant := _meant_name(entry.stem, lacking)):
@@ -66,10 +66,10 @@ def misspelled_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]
                 yield Gap(os.path.abspath(file), reason, limited=_limited_ports(_text(file))), _names(file)
 
 
-def hidden_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]]]:
+def hidden_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tuple[Gap, set[str]]]:
     """Yield each file that Ansible skips for another file or a folder of the same name, with the names of its variables."""
     for kind, names in ((GROUP_VARS, _groups_with_hosts(inventory)), (HOST_VARS, inventory.hosts)):
-        for entry in (entry for home in _homes(inventory) for entry in _children(home / kind)):
+        for entry in (entry for home in _homes(inventory, playbook_dir) for entry in _children(home / kind)):
             if entry.name in names or entry.stem not in names:
                 continue
             read = _read_for(entry.parent, entry.stem)

@@ -82,7 +82,9 @@ def _written_by(run: Run, host: str, name: str) -> str:
     if _is_of_inventory(run, host, name):
         return INVENTORY
     raw = run.site[host].raw
-    return owner_of_file(_file(raw[name]), raw)
+    owner = owner_of_file(_file(raw[name]), raw)
+    # a fact keeps the file of the value that it was built from, and vars_files can read a file that the inventory overrides
+    return "" if owner == INVENTORY else owner
 
 
 def _is_of_inventory(run: Run, host: str, name: str) -> bool:

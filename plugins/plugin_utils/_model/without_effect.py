@@ -64,8 +64,9 @@ def _gaps_in_variables(own: Variables) -> list[Gap]:
     inventory = inventory_of_task(own.raw)
     if inventory is None:
         return []
-    misspelled = [*misspelled_groups(inventory, own.raw["playbook_dir"]), *misspelled_files(inventory), *hidden_files(inventory)]
-    return [*dangling_links(inventory), *(gap for gap, names in misspelled if _lacks(own, gap.path, names))]
+    folder = own.raw["playbook_dir"]
+    skipped = [*misspelled_groups(inventory, folder), *misspelled_files(inventory, folder), *hidden_files(inventory, folder)]
+    return [*dangling_links(inventory, folder), *(gap for gap, names in skipped if _lacks(own, gap.path, names))]
 
 
 def _lacks(own: Variables, path: str, names: set[str]) -> bool:

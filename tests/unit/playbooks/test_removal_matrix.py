@@ -77,6 +77,7 @@ LAYOUTS = {
     "import": {"plays/play.yml": [{"import_playbook": "other.yml", "vars": {NAME: EDITED}}], "plays/other.yml": [PLAY]},
     "beside the playbook": {"plays/group_vars/all.yml": {NAME: EDITED}},
     "skipped file": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/m1.yml": None},
+    "skipped file beside the playbook": {"plays/group_vars/all.yml": {NAME: EDITED}, "plays/host_vars/m1.yml": None},
     "misspelled host": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/mm1.yml": {NAME: ORIGINAL}},
     "misspelled group": {OF_INVENTORY: {NAME: EDITED}, "inventory/group_vars/we.yml": {NAME: ORIGINAL}},
     "another inventory": {OF_INVENTORY: {"other": 1}},
