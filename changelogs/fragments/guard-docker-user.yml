@@ -14,4 +14,7 @@ bugfixes:
     backend must change, the plan says why.
   - firewall - with the backend iptables, a rule of ``nft`` in ``DOCKER-USER`` that iptables cannot list no longer makes the run time out.
 minor_changes:
+  - >-
+    firewall - after a flush, the guard opens a published port that only your own rule outside of ``DOCKER-USER`` had limited. Before the upgrade,
+    move this limit into ``swarm_published`` or ``DOCKER-USER``.
   - firewall - the guard ignores the signal HUP. To open its closed ports, load your rules into ``DOCKER-USER``.
