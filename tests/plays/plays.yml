@@ -57,6 +57,11 @@ role-beside-task-files: {tasks: services, state: changed, unrelated: [deploy.yml
 role-start-inside: {file: own/host.yml, state: changed, arguments: [--start-at-task, Configure kernel modules and sysctls]}
 role-results: {file: own/host.yml, state: converged}
 role-serial: {tasks: services, state: down, options: [serial]}
+role-rescued:
+  file: own/rescued_release.yml
+  state: converged
+  extra: {swarm_secrets: [{name: key, content: second-password}], swarm_configs: [{name: page, src: /etc/page.html}]}
+  prints: ' +"msg": "The (?:release has failed|swarm has changed)\."'
 
 entry-points-changed: {tasks: entry_points, state: changed, options: [start-at-task]}
 entry-points-converged: {tasks: entry_points, state: converged, options: [exclusive, when], source: vault}

@@ -1290,6 +1290,10 @@ role-serial:
   - live_manager_view.hidden=["node1 (10.97.0.11)"]
   - 'live_manager_view.missing.nodes=["These nodes of the swarm are up, but not in this run: node1 (10.97.0.11). Add to --limit: node1, node3."]'
   run: [exit code 4, node1 changed, node3 unreachable]
+role-rescued:
+  node1 Engine secrets key-2: *id017
+  output: ['"msg": "The release has failed."', '"msg": "The release has failed."', '"msg": "The swarm has changed."']
+  run: [exit code 0, node1 changed]
 entry-points-changed:
   node1 /etc/meshwork-swarm/firewall/rules.v4: *id051
   node1 /etc/meshwork-swarm/firewall/rules.v6: *id052
