@@ -12,3 +12,6 @@
     - 'node\d Engine (services|containers) \S+ [<>] Labels\.io\.meshwork\.swarm\.defined-by=(inventory|(entry|stack):(file|role) \S+)'
     # the record of a deploy has the earlier label, for a rollback
     - 'node1 Engine configs meshwork\.swarm\.release\.HEX\.\d (< Data=.*|> Data=.*"io\.meshwork\.swarm\.defined-by": "(inventory|stack)".*)'
+- changelog: Ansible notifies no handler, even after a change of a secret
+  plays: [role-rescued]
+  lines: ['output < +"msg": "The swarm has changed\."', run < node1 changed]
