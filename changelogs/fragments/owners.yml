@@ -6,6 +6,7 @@ minor_changes:
   - >-
     ``group_vars`` and ``host_vars`` beside the playbook count as the inventory, also for the labels of nodes and for ``engine_daemon``.
     The inventory and each such folder remove only the labels and keys that they have set, and name those that they keep.
+    A link without a target in such a folder stops all removals, and each new port without a limit. Correct the link, or ignore it.
   - An entry takes over a container that agrees with it, and does not recreate it.
 bugfixes:
   - The refusal of a takeover names both owners, and only the settings that would go.

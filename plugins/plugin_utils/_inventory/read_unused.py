@@ -52,11 +52,14 @@ def misspelled_groups(inventory: LoadedInventory, playbook_dir: str) -> Iterator
             yield gap, _names(file) if entry in entries else set(inventory.groups[name].vars)
 
 
-def misspelled_files(inventory: LoadedInventory, playbook_dir: str) -> Iterator[tuple[Gap, set[str]]]:
-    """Yield each file whose name is nearly that of a host or group without a file, with the names of its variables."""
+def misspelled_files(inventory: LoadedInventory) -> Iterator[tuple[Gap, set[str]]]:
+    """Yield each file whose name is nearly that of a host or group without a file, with the names of its variables.
+
+    Files beside the playbook do not count: they can belong to the hosts of another inventory.
+    """
     groups = _groups_with_hosts(inventory).difference(OUR_GROUPS)
     for kind, known, used in ((GROUP_VARS, inventory.groups, groups), (HOST_VARS, inventory.hosts, inventory.hosts)):
-        entries = [entry for home in _homes(inventory, playbook_dir) for entry in _children(home / kind)]
+        entries = [entry for home in _homes(inventory) for entry in _children(home / kind)]
         lacking = set(used).difference(name for entry in entries for name in (entry.name, entry.stem))
         for entry in entries:
             if entry.name in known or entry.stem in known or not (meant := _meant_name(entry.stem, lacking)):

@@ -65,7 +65,7 @@ def _gaps_in_variables(own: Variables) -> list[Gap]:
     if inventory is None:
         return []
     folder = own.raw["playbook_dir"]
-    skipped = [*misspelled_groups(inventory, folder), *misspelled_files(inventory, folder), *hidden_files(inventory, folder)]
+    skipped = [*misspelled_groups(inventory, folder), *misspelled_files(inventory), *hidden_files(inventory, folder)]
     return [*dangling_links(inventory, folder), *(gap for gap, names in skipped if _lacks(own, gap.path, names))]
 
 

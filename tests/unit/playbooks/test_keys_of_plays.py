@@ -73,4 +73,5 @@ def test_a_skipped_file_beside_the_playbook_removes_no_label(play, run_module, s
     else:
         write("plays/host_vars/m1/vault.yml", {"other": 1})
     done = play(own, ONE)
-    assert done.returncode or "db" in apply_labels(host, done)
+    assert "host_vars/m1.yml" in done.text
+    assert "db" in apply_labels(host, done)

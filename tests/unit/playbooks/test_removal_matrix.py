@@ -79,6 +79,11 @@ LAYOUTS = {
     "skipped file": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/m1.yml": None},
     "skipped file beside the playbook": {"plays/group_vars/all.yml": {NAME: EDITED}, "plays/host_vars/m1.yml": None},
     "misspelled host": {OF_INVENTORY: {NAME: EDITED}, "inventory/host_vars/mm1.yml": {NAME: ORIGINAL}},
+    "misspelled host, whose name has a file beside the playbook": {
+        OF_INVENTORY: {NAME: EDITED},
+        "inventory/host_vars/mm1.yml": {NAME: ORIGINAL},
+        "plays/host_vars/m1.yml": {"other": 1},
+    },
     "misspelled group": {OF_INVENTORY: {NAME: EDITED}, "inventory/group_vars/we.yml": {NAME: ORIGINAL}},
     "another inventory": {OF_INVENTORY: {"other": 1}},
 }
