@@ -26,6 +26,8 @@ LAST_DEPLOY = "_last_deploy"
 """A private key of an entry. From the swarm, it has the `kept` values, the `defaults` that the inventory had then, and the values of
 completed `jobs`. It also has the names that the run has `set`, and the values of the inventory that these have `overridden`."""
 DOTENV = ".env"
+MAX_OF_DOTENV = 40
+"""Each variable costs one more load of the files. A `.env` that gives more of them counts as a whole."""
 OF_EACH_SHELL = (
     "EDITOR",
     "HOME",
@@ -96,7 +98,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     # a variable that the shell has exported from .env changes no place by itself
     exported = set(of_shell).difference(*taken.values())
     used = {name: value for name, value in stack.variables.items() if value is not None}
-    of_dotenv = [name for name in used if name in unset or name in exported]
+    of_dotenv = [name for name in used if name not in variables or name in exported]
     if not stack.optional_files.get(DOTENV):
         unset += [OF_DOTENV + name for name in unset]
     for file, exists in stack.optional_files.items():
@@ -105,7 +107,10 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
             continue
         # a stack that is invalid without the file has its own message then
         with suppress(SwarmError):
-            _note_file(taken, stack, file, of_dotenv if file == DOTENV else (), {**used, **variables}, partial(load_without, file))
+            if file == DOTENV and len(of_dotenv) <= MAX_OF_DOTENV:
+                _note_file(taken, stack, file, of_dotenv, {**used, **variables}, partial(load_without, file))
+            else:
+                _note_file(taken, stack, file, (), variables, partial(load_without, file))
     # a variable without a default has its own message
     deploy = replace(deploy, public=public, of_shell=taken, unset=[] if stack.problems else unset)
     notes = [_note(stack.name, deploy, name, env, name in earlier) for name in deploy.inherited if name in last.get("kept", {})]

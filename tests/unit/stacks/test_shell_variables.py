@@ -127,6 +127,16 @@ def test_a_pipeline_without_the_env_file_needs_each_of_its_variables(from_file, 
     assert from_file.container("worker")["Args"] == ["serve", "--release=8", f"--password={PASSWORD}"]
 
 
+def test_a_clone_without_a_large_env_file_is_refused(app, tmp_path):
+    names = [f"KEY_{number}" for number in range(100)]
+    app.services["worker"]["environment"] = {name: f"${{{name}:-}}" for name in names}
+    (tmp_path / ".env").write_text("".join(f"{name}={PASSWORD}\n" for name in names))
+    deploy_with(app)
+    (tmp_path / ".env").unlink()
+    assert "file .env is missing" in app.deploy()["msg"]
+    assert f"KEY_99={PASSWORD}" in app.container("worker")["Env"]
+
+
 def test_the_values_of_the_env_file_can_move_into_env_of_the_stack(from_file, tmp_path):
     deploy_with(from_file)
     (tmp_path / ".env").unlink()
