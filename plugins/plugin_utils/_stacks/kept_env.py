@@ -95,7 +95,7 @@ def load_with_kept(entry: Document, env: Mapping[str, str], shell: Mapping[str, 
     of_shell = [name for name in stack.variables if name in shell and name not in (*env, *names, "HOME")]
     taken = _places_of_variables(stack, of_shell, variables, load)
     unset = [name for name in stack.variables if name not in variables]
-    # a variable that the shell has exported from .env changes no place by itself
+    # a variable that the shell has exported from .env changes no place, since the file has the same value
     exported = set(of_shell).difference(*taken.values())
     used = {name: value for name, value in stack.variables.items() if value is not None}
     of_dotenv = [name for name in used if name not in variables or name in exported]
