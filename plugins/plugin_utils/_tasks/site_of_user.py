@@ -15,6 +15,7 @@ from .._model.run import Run
 from .._plan.scope import with_play_tags
 from .._runtime.ansible_internals import COLLECTION, hosts_in_limit
 from .command_line import check_extra_variables
+from .task import play_problems
 from .whole_inventory import incomplete_inventory
 
 ONE_PLAN = "The role site makes one plan for the whole swarm"
@@ -30,6 +31,9 @@ def site_problems(task: Any, run: Run, variables: Mapping[str, Any]) -> list[str
         return [str(error)]
     if task.get_play().serial:
         return [f"{ONE_PLAN}, so it does not support `serial`. Remove `serial` from the play."]
+    # with the strategy free, a slower host looks like one that skips the role
+    if unsupported := play_problems(run, str(task.get_play().strategy), serial=False, compares=True):
+        return unsupported
     if _has_other_engine(task, run):
         return [f"{ONE_PLAN}, with the default socket of Docker on each host. Remove docker_host from its `module_defaults`."]
     if tags := ", ".join(_lost_tags(task, run)):
